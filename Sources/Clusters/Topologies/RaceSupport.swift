@@ -1,5 +1,6 @@
 import EngineAPI
 import Experiments
+import Simulation
 
 /// A client of `\race` or `\judge` whose code runs on a fiber, so that the scheduler can stop it.
 package protocol SteppingClient: AnyObject {
@@ -43,16 +44,38 @@ package struct RaceSupport: Sendable {
     case oneWriter
   }
 
+  /// An edge of a wait-for graph.
+  package struct LockWait: Equatable, Sendable {
+    package var waiter: String
+    package var blocker: String
+    /// Such as `row accounts (1)`.
+    package var lock: String
+
+    /// Sessions are named without their nodes.
+    package init(waiter: String, blocker: String, lock: String) {
+      self.waiter = ClientIdentity(parsing: waiter).owner
+      self.blocker = ClientIdentity(parsing: blocker).owner
+      self.lock = lock
+    }
+  }
+
   /// The most rows that a query of ``dataQueries(of:named:)`` returns.
   package static let rowCountMax = 100_000
 
   /// Runs a statement with a pause wherever the real system can run another client inside it.
   package var stepper: Stepper?
-  /// The real system runs one statement at a time, so no ``stepper`` is needed.
-  package var hasAtomicStatements = false
+  /// The overlap that the pauses of the ``stepper`` leave out.
+  package var unpausedOverlap = "overlap between the rows of a statement"
   /// Whether none of a race's statements can run inside this one in the real system, apart from the
-  /// pauses of the ``stepper``. It is false if in doubt.
+  /// pauses of the ``stepper``. It is false if in doubt. A topology can take this away, so
+  /// instruments ask ``runsAtomically(_:on:)``.
   package var isAtomic: @Sendable (String, _ race: [String]) -> Bool = { _, _ in false }
+  /// Whether Loupe runs one writer at a time, where the real system's writers can deadlock.
+  package var hasOneWriter = false
+  /// The cycle of the deadlock for which a session's statement was just aborted.
+  package var waitCycle: @Sendable (any Session) -> [LockWait] = { _ in [] }
+  /// How the real system can differ for the statements that a node has run since the last call.
+  package var takeCaveats: @Sendable (any Engine) -> [String] = { _ in [] }
   /// Classifies a statement, or the readable text of a driver's request.
   package var hiddenRace: @Sendable (String) -> HiddenRace? = { _ in nil }
   /// The codes of the errors after which an application repeats its transaction.
@@ -67,9 +90,9 @@ package struct RaceSupport: Sendable {
   /// The fields of a write's result that count the matches of its condition. A family needs them if
   /// its sessions keep values in variables of their own, which a replay computes again.
   package var matchCountFields: [String] = []
-  /// Whether a result is that of a write which has found its target, in a family that skips a write
-  /// of the values that are already there.
-  package var isRedundantWrite: @Sendable (RecordedValue) -> Bool = { _ in false }
+  /// Whether a statement that has changed nothing has found its target, and the values that it
+  /// stores already there. It is nil if the family stores equal values like any others.
+  package var isRedundantWrite: (@Sendable (_ statement: String, RecordedValue) -> Bool)?
   /// Statements that make the database generate other IDs than it would have.
   package var statementsThatSkipIDs: [String] = []
   /// Statements that give each sequence its own part of ``markedIDs``.
@@ -102,9 +125,26 @@ package struct RaceSupport: Sendable {
     return DataEntry(entry.name, detail: entry.detail, contents: .query(text))
   }
 
-  /// Whether the ``stepper`` works on an engine. A gateway to ranges does not resume a pause.
+  /// Whether another client can run inside a statement: at a pause of the ``stepper``, or while it
+  /// is an ``OverlappedStatement``. A gateway to ranges does not resume a pause.
   package func canStep(on engine: any Engine) -> Bool {
-    stepper != nil && (engine as? ClusterEngine)?.cluster.topology.kind != .spanner
+    guard let cluster = engine as? ClusterEngine else { return stepper != nil }
+    return cluster.mergesWrites || stepper != nil && cluster.cluster.topology.kind != .spanner
+  }
+
+  /// Whether the statements of a race can overlap only where the ``stepper`` pauses.
+  package func runsAtomically(_ race: [String], on engine: any Engine) -> Bool {
+    (engine as? ClusterEngine)?.hasAtomicStatements != false
+      && (stepper == nil || canStep(on: engine)) && race.allSatisfy { isAtomic($0, race) }
+  }
+
+  package func deadlockCycle(ofVictim session: any Session) -> [LockWait] {
+    waitCycle((session as? ClusterSession)?.localSession ?? session)
+  }
+
+  /// The caveats of all nodes since the last call.
+  package func caveats(of engine: any Engine) -> [String] {
+    ((engine as? ClusterEngine)?.cluster.allEngines ?? [engine]).flatMap(takeCaveats)
   }
 
   package func rollBack(
@@ -124,7 +164,9 @@ package struct RaceSupport: Sendable {
     -> [(name: String, text: String)]
   {
     var queries: [String: String] = [:]
-    for own in (engine as? ClusterEngine)?.cluster.allEngines ?? [engine] {
+    // The nodes of some rings store data that only a coordinator can read.
+    let cluster = (engine as? ClusterEngine).flatMap { $0.runsCommandsOnNodes ? $0.cluster : nil }
+    for own in cluster?.allEngines ?? [engine] {
       for entry in try listing(own, names) where entry.detail != "view" {
         if case .query(let text)? = entry.contents { queries[text] = entry.name }
       }
@@ -136,6 +178,33 @@ package struct RaceSupport: Sendable {
 extension ClusterEngine {
   /// Writes to replicated ranges bypass the engine's WAL, which computes the digest of writes.
   package var bypassesWriteDigest: Bool { cluster.topology.kind == .spanner }
+
+  /// Whether several nodes accept writes to one key, and reconcile them later.
+  package var mergesWrites: Bool { capabilities.leaderless != nil || hasSeveralLeaders }
+
+  /// Whether a statement that is atomic on one node is atomic here too. It is not if a coordinator
+  /// reads, computes and writes back, or if each leader decides from its own copy.
+  package var hasAtomicStatements: Bool { runsCommandsOnNodes && !hasSeveralLeaders }
+
+  /// The nodes over which the clients of a race are spread; empty unless each has its own copy.
+  package var independentLeaders: [Int] {
+    hasSeveralLeaders ? model.memberNodes.filter(cluster.isRunning) : []
+  }
+
+  /// Whether a statement can miss the write of one that ended before it, even after ``drain()``.
+  package var canDiverge: Bool { mergesWrites && cluster.network.hasFaults }
+
+  /// Delivers the messages in flight. It bypasses the undo journal, so it is only for disposable
+  /// copies.
+  package func drain() {
+    let network = cluster.network
+    cluster.wait(atMost: Ticks.second + cluster.regionAllowance) { network.flights.isEmpty }
+  }
+
+  private var hasSeveralLeaders: Bool { cluster.topology.kind == .multileader }
+  fileprivate var runsCommandsOnNodes: Bool {
+    capabilities.leaderless?.runsCommandsOnNodes != false
+  }
 }
 
 extension Family {

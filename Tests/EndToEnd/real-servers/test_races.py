@@ -25,6 +25,10 @@ def withdrawal(row):
     return transaction("SELECT sum(n) FROM t;", f"UPDATE t SET n = n - 15 WHERE id = {row};")
 
 
+def increment(row):
+    return transaction(f"UPDATE t SET n = n + 1 WHERE id = {row};")
+
+
 def transfer(first, second):
     return transaction(*[f"UPDATE t SET n = n + 1 WHERE id = {row};" for row in (first, second)])
 
@@ -47,7 +51,8 @@ RACES = {
     "snapshot": ("repeatable read", READS, transfer(1, 2), None),
     "phantom": ("read committed", transaction(*["TABLE log;"] * 2), CLAIM[1:], "phantom"),
     "check, then insert": ("read committed", CLAIM, CLAIM, "serialization anomaly"),
-    "deadlock": ("read committed", transfer(1, 2), transfer(2, 1), "error 40P01"),
+    "deadlock": ("read committed", transfer(1, 2), transfer(2, 1), "deadlock"),
+    "separate rows": ("serializable", increment(1), increment(2), None),
 }
 
 
@@ -86,6 +91,13 @@ def test_a_race_gets_the_same_verdict(loupe, postgres, db, name):
     assert verdict(here) == verdict(there)
     assert [expected in found for found in verdict(there)[1]] == ([True] if expected else [])
     assert leftovers(db) == []
+
+
+def test_the_server_is_analyzed_like_the_built_in_engine(loupe, postgres):
+    race = script("serializable", increment(1), increment(2))
+    race = race.replace("\\race ", "ANALYZE t;\n\\race ", 1)
+    here, there = loupe.views("sql", race + f"\\connect {postgres}\n\\race there last")
+    assert list(verdict(here)[1].values()) == list(verdict(there)[1].values()) == [12]
 
 
 def test_statements_that_leave_the_database_are_refused(loupe, postgres, db):

@@ -122,6 +122,10 @@ import Workbench
       "\(upsert) / doc db.t.createIndex({k: 1}, {unique: true})", upsert,
       "paused inside statement 1",
     ],
+    [
+      "race put SELECT 9 AS k, generate_series(1, 2) AS v", "\\topology kv raft",
+      "\\topology kv quorum", "✗ race condition",
+    ],
     ["fault crash / \(read)", sql, "\(sql) / sql ALTER TABLE t SET UNLOGGED;", "returned nothing"],
     ["wait 900 days / \(read)", "", "+put SET $k $v EX 31536000", "returned nothing"],
     ["rowsize 9", "", "+put then APPEND all $v", "all has 12 bytes"],
@@ -169,6 +173,21 @@ import Workbench
   @Test func `a pass lists what was not tested`() {
     let text = judge("", "race put SELECT 9 AS k, generate_series(1, 2) AS v").text
     #expect(text.contains("not tested races of get; client crashes in put; power"), "\(text)")
+    #expect(text.contains("✓ no violation, in 14 calls and 2 orders"), "\(text)")
+  }
+
+  @Test(arguments: [
+    ("", "fault crash"),
+    (
+      "+put cypher MERGE (t:T {k: $k}) ON CREATE SET t.v = $v RETURN t.v = $v / "
+        + "+get cypher MATCH (t:T {k: $k}) RETURN t.v",
+      "race put SELECT 9 AS k, generate_series(1, 2) AS v"
+    ),
+  ])
+  func `a requirement without evidence does not hold`(design: String, tests: String) {
+    let result = judge(design, tests)
+    #expect(result.status == .checkIncomplete, "\(result.text)")
+    #expect(result.text.contains("? not checked"), "\(result.text)")
   }
 
   @Test(arguments: ["\(sharded) capacity=9/s", "\(sql) / \\topology sql spanner"])

@@ -82,7 +82,7 @@ struct ExperimentTests {
     let text = own.prompt()(([#"\race"#] + lines + [#"\race end"#]).joined(separator: "\n"))
     let expected =
       switch own.situation {
-      case .success: ["no anomaly", "only the 2 serial orders ran"]
+      case .success: ["no anomaly", "only the 2 serial orders"]
       case .refusal, .timeout: ["fails even without a race"]
       case .openTransaction: ["does not end its transaction"]
       }

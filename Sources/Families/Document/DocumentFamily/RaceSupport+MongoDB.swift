@@ -17,6 +17,11 @@ extension RaceSupport {
     "findoneandreplace", "findoneanddelete", "findandmodify",
   ]
 
+  /// The update operators that have a condition of their own.
+  private static let conditionalOperators: Set<Substring> = [
+    "setoninsert", "addtoset", "pull", "pullall", "max", "min",
+  ]
+
   static let mongoDB: RaceSupport = {
     var support = RaceSupport()
     support.stepper = { (text, session, client) throws(EngineError) in
@@ -47,13 +52,15 @@ extension RaceSupport {
       SteppedScript(in: session, submit: submit)?.abortTransactions()
     }
     support.matchCountFields = ["matchedCount", "deletedCount"]
-    // `findOneAndUpdate` returns the document, or null.
-    support.isRedundantWrite = { value in
+    support.isRedundantWrite = { text, value in
+      let words = Set(RaceSupport.words(of: text))
       let scalars = value.scalars
-      return !scalars.isEmpty
-        && !zip(scalars, scalars.dropFirst()).contains { field, count in
-          ["matchedCount", "deletedCount"].contains(field) && count == "0"
-        }
+      guard words.isDisjoint(with: conditionalOperators) else { return false }
+      // These return the document, or null.
+      if !words.isDisjoint(with: ["findoneandupdate", "findoneandreplace", "findandmodify"]) {
+        return !scalars.isEmpty
+      }
+      return zip(scalars, scalars.dropFirst()).contains { $0 == "matchedCount" && $1 != "0" }
     }
     support.eviction = { (run) throws(EngineError) in _ = try run(emptyingCappedCollections) }
     support.listing = { [all = support.listing] (engine, names) throws(EngineError) in

@@ -1,5 +1,6 @@
 import BoltWire
 import EngineAPI
+import Experiments
 import GraphEngine
 import Samples
 import Topologies
@@ -23,6 +24,7 @@ public var graphFamily: Family {
 
 private let graphRaceSupport: RaceSupport = {
   var support = RaceSupport()
+  support.hasOneWriter = true
   support.statementsThatSkipIDs = [
     "UNWIND range(1, 100) AS i CREATE (n)-[r:SKIPPED]->(n) DELETE r, n"
   ]
@@ -31,6 +33,12 @@ private let graphRaceSupport: RaceSupport = {
     let words = RaceSupport.words(of: text)
     return words.first == "create"
       && Set(words).isDisjoint(with: ["match", "merge", "call", "index", "constraint"])
+  }
+  // Properties are always stored, but a label that the node already has is not.
+  support.isRedundantWrite = { text, value in
+    let words = Set(RaceSupport.words(of: text))
+    return words.contains("set") && !text.contains("=") && value != .multiset([])
+      && words.isDisjoint(with: ["where", "remove", "merge"])
   }
   support.hiddenRace = { text in
     let words = Set(RaceSupport.words(of: text))

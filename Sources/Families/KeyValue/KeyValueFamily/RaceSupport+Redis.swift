@@ -8,12 +8,22 @@ extension RaceSupport {
     "hash": ("HMGET", ""), "zset": ("ZRANGE", " 0 -1 WITHSCORES"), "stream": ("XRANGE", " - +"),
   ]
 
+  /// These have no condition, although their replies can depend on the old value.
+  private static let overwritingCommands: Set<Substring> = [
+    "set", "getset", "hset", "zadd", "geoadd", "setbit", "bitfield",
+  ]
+
   /// In a larger keyspace, a race compares only the keys that its statements name.
   private static let listedKeyCountMax = 1000
 
   static let redis: RaceSupport = {
     var support = RaceSupport()
-    support.hasAtomicStatements = true
+    support.isAtomic = { _, _ in true }
+    support.isRedundantWrite = { text, _ in
+      let words = words(of: text)
+      return overwritingCommands.contains(words.first ?? "")
+        && Set(words.dropFirst(2)).isDisjoint(with: ["nx", "xx", "gt", "lt", "ifeq"])
+    }
     support.eviction = { (run) throws(EngineError) in
       guard let limit = try run("CONFIG GET maxmemory").last, limit != "0" else { return }
       // Redis evicts before it runs a command.

@@ -10,6 +10,16 @@ extension RaceSupport {
       defer { pauses.end() }
       return try client.submit(text, isPaused: { pauses.isPaused }, resume: pauses.resume)
     }
+    support.unpausedOverlap =
+      "switches after a statement's first \(SnapshotPauses.lockCountMax) row locks"
+    support.waitCycle = { session in
+      RaceFacts.waitCycle(ofVictim: session).map {
+        LockWait(waiter: $0.waiter, blocker: $0.blocker, lock: $0.lock)
+      }
+    }
+    support.takeCaveats = { engine in
+      RaceFacts.takeCoarserLocks(of: engine).map { "PostgreSQL can abort in more orders: \($0)" }
+    }
     // A query reads one snapshot. If it calls a routine that writes, the stepper pauses there.
     support.isAtomic = { text, _ in
       ["select", "values", "table", "show"].contains(words(of: text).first)

@@ -12,7 +12,10 @@ extension RaceSupport {
     }
     // A search misses the writes since the last refresh, so it cannot read the final data.
     support.listing = { _, _ in [] }
-    support.isRedundantWrite = { $0.scalars.contains("noop") }
+    // A script asks for `noop` if its own condition fails.
+    support.isRedundantWrite = { text, value in
+      value.scalars.contains("noop") && !words(of: text).contains("script")
+    }
     return support
   }()
 }

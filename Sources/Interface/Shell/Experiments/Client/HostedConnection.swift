@@ -7,7 +7,8 @@ import Workbench
 /// Sends a client's statements down the path of typed ones.
 ///
 /// A stepwise statement runs on a fiber, where the family's stepper splits it into parts. The fiber
-/// is suspended at each pause, and while a part is blocked.
+/// is suspended at each pause, and while a part is blocked. On a topology that merges writes, it
+/// also pauses after it has sent a part.
 final class HostedConnection: ExperimentConnection, SteppingClient {
   let session: HostedSession
   /// Called after each statement or part that has reached the engine.
@@ -20,6 +21,8 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
   private var isPartPaused: (() -> Bool)?
   private var partResult: Result<Outcome, EngineError>?
   private var hasWritten = false
+  /// Whether a part has run the network since the last pause.
+  private var hasRunNetwork = false
   private var finalResult: Result<Outcome, EngineError>?
 
   init(
@@ -43,6 +46,7 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
   func send(_ statement: [UInt8], for client: ExperimentClient) {
     self.client = client
     hasWritten = false
+    hasRunNetwork = false
     // A stepper does not attach files.
     guard let fiber, session.session.importExport?.filesRead(by: statement.span).isEmpty != false
     else {
@@ -105,13 +109,24 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
 
   // MARK: - SteppingClient
 
-  func pause() throws(EngineError) { try fiber?.suspend() }
+  func pause() throws(EngineError) {
+    hasRunNetwork = false
+    try fiber?.suspend()
+  }
 
   func submit(_ text: String, isPaused: @escaping () -> Bool, resume: () -> Void)
     throws(EngineError) -> Outcome
   {
     guard let fiber, fiber.unwindingError == nil else { throw .abandoned }
-    let outcome = try execute(Array(text.utf8))
+    let (bytes, engine) = (Array(text.utf8), session.host.engine)
+    // The previous part has delivered the other clients' messages, so they need another turn.
+    if hasRunNetwork { try pause() }
+    if let sent = OverlappedStatement(sending: bytes, in: session.session, of: engine) {
+      if !sent.isLocal { try pause() }
+      hasRunNetwork = !sent.isLocal
+      return try sent.finish()
+    }
+    let outcome = try execute(bytes)
     guard case .blocked = outcome else { return outcome }
     isPartPaused = isPaused
     defer { isPartPaused = nil }

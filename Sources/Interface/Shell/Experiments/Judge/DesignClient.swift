@@ -68,6 +68,7 @@ final class DesignClient {
 
   private func receive(_ result: RecordedResult, from family: Int) {
     running = nil
+    if result.isDeadlock { clients.hasDeadlocked = true }
     do throws(EngineError) {
       if let failure = result.failure { throw failure }
       if let outcome = result.makeOutcome?() {

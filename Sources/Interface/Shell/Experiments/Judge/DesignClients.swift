@@ -15,6 +15,7 @@ final class DesignClients {
 
   let workbench: Workbench
   var messageCount = 0
+  var hasDeadlocked = false
   /// Whether a cluster may be busy recovering, so that its network must run during a wait.
   var hasHadFault = false
   /// By family, the settings of the user's own session, which every client starts with.

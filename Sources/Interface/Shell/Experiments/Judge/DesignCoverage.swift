@@ -13,8 +13,15 @@ struct DesignCoverage {
   var writeCount = 0
   var seconds = 0
   var hasCheckedRowSize = false
+  /// The families whose racing statements can overlap in the real system, but not here.
+  var unstepped: Set<String> = []
+  var overlapGaps: Set<String> = []
 
-  mutating func noteRace(of requests: [DesignRequest], _ search: RaceSearch) {
+  mutating func noteRace(
+    of requests: [DesignRequest], _ search: RaceSearch, _ overlap: StatementOverlap
+  ) {
+    unstepped.formUnion(overlap.unsteppedFamilies)
+    overlapGaps.formUnion(overlap.gaps + overlap.lockGaps)
     raced.formUnion(requests.map(\.operation.name))
     guard !search.isExhaustive else { return }
     forcedSwitchCount = min(forcedSwitchCount, search.completedBound ?? -1)
@@ -22,9 +29,6 @@ struct DesignCoverage {
 
   func gaps(in workload: DesignWorkload, families: [Family]) -> [String] {
     let writes = workload.operations.filter(\.kind.isWrite).map(\.name)
-    let unstepped = families.filter {
-      $0.raceSupport.stepper == nil && !$0.raceSupport.hasAtomicStatements
-    }
     func listing(_ text: String, _ names: [String]) -> String? {
       names.isEmpty ? nil : "\(text) \(names.joined(separator: ", "))"
     }
@@ -36,7 +40,8 @@ struct DesignCoverage {
     let gaps: [String?] = [
       listing("races of", workload.operations.map(\.name).filter { !raced.contains($0) }),
       forcedSwitchCount == .max ? nil : orders,
-      raced.isEmpty ? nil : listing("overlap inside the statements of", unstepped.map(\.name)),
+      listing("overlap inside the statements of", unstepped.sorted()),
+      overlapGaps.isEmpty ? nil : overlapGaps.sorted().joined(separator: "; "),
       listing("client crashes in", writes.filter { !retried.contains($0) }),
       faults.contains(.crash) ? nil : "power failures",
       faults.contains(.evict) || families.allSatisfy { $0.raceSupport.eviction == nil }

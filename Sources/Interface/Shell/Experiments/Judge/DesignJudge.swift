@@ -28,6 +28,9 @@ final class DesignJudge {
   private var stopped: [Int: Int] = [:]
   private var isLagging = false
   private var hasDiverged = false
+  /// The evidence for the whole design, and for the current requirement.
+  private var whole = Check(.serialOrder, of: "call")
+  private var current = Check(.serialOrder, of: "test")
 
   init(
     _ workload: DesignWorkload, operations: [String: [OperationStep]], on original: Workbench,
@@ -60,17 +63,29 @@ final class DesignJudge {
 
   func run() throws(EngineError) -> DesignReport {
     for requirement in workload.requirements {
-      var verdict = DesignReport.Verdict(requirement: requirement.text)
-      if hasDiverged { verdict.status = .untested }
+      current = Check(.serialOrder, of: "test")
+      let isSkipped = hasDiverged
       for index in requirement.actions.indices where !hasDiverged {
-        let isOpen = verdict.status == .held
-        guard let reason = try violation(at: index, of: requirement, searches: isOpen), isOpen
-        else { continue }
+        let isOpen = !current.conclude().isViolated
+        guard let found = try violation(at: index, of: requirement, searches: isOpen) else {
+          continue
+        }
+        current.report(found)
+        whole.report(found)
+      }
+      let judgment = current.conclude(ifEmpty: "no call has succeeded, and there is no limit")
+      var verdict = DesignReport.Verdict(requirement: requirement.text)
+      if let first = judgment.anomalies.first {
         verdict.status = .violated
-        verdict.reason = "\(reason). \(requirement.advice)".trimmed
+        verdict.reason = "\(first.witness). \(requirement.advice)".trimmed
+      } else if let reason = judgment.reason {
+        verdict.status = .untested
+        if !isSkipped { verdict.reason = reason }
+        whole.withhold(because: reason)
       }
       report.verdicts.append(verdict)
     }
+    report.judgment = whole.conclude(ifEmpty: "the workload makes no call")
     report.notTested = coverage.gaps(
       in: workload, families: families.map { design.workbench.families[$0] })
     return report
@@ -78,29 +93,28 @@ final class DesignJudge {
 
   /// - Parameter searches: whether to try the orders of a race and the crashes of a retry.
   private func violation(at index: Int, of owner: DesignWorkload.Requirement, searches: Bool)
-    throws(EngineError) -> String?
+    throws(EngineError) -> Anomaly?
   {
     switch owner.actions[index] {
     case .calls(let schedule, let calls, let rivals):
       let own = try reference.requests(calls)
-      var (requests, found) = (own, String?.none)
+      var (requests, found) = (own, Anomaly?.none)
       for other in rivals.calls { requests += try reference.requests(other) }
       if searches, schedule == .race || schedule == .retry {
         let trial = DesignTrial(
           requests, waitSeconds: rivals.waitSeconds, checks: owner.checks(after: index),
           toleratedErrorPercent: owner.toleratedErrorPercent, of: self)
         if schedule == .race {
-          found = try trial.race()
-          coverage.noteRace(of: requests, trial.search)
+          found = try race(requests, in: trial)
         } else {
-          found = try trial.retry(first: own.count)
+          found = try trial.retry(first: own.count).map { Anomaly("unsafe retry", witness: $0) }
           coverage.retried.insert(calls.operation.name)
         }
       }
-      let reason = try call(requests, schedule, owner.toleratedErrorPercent)
+      let wrong = try call(requests, schedule, owner.toleratedErrorPercent)
       if let seconds = rivals.waitSeconds { try wait(seconds) }
-      hasDiverged = reason != nil
-      return reason ?? found
+      hasDiverged = wrong != nil
+      return wrong ?? found
     case .fault(.evict):
       try evict()
       return nil
@@ -108,19 +122,44 @@ final class DesignJudge {
       let reason = try inject(fault)
       if fault == .lag, reason == nil { try wait(Self.lagSettlingSeconds) }
       hasDiverged = reason != nil
-      return reason
+      return reason.map { Anomaly("outage", witness: $0) }
     case .wait(let seconds):
       try wait(seconds)
       return nil
-    case .rowSize(let bytes): return try oversizedRow(limitBytes: bytes)
+    case .rowSize(let bytes): return checkedLimit(try oversizedRow(limitBytes: bytes))
     case .nodes(let count):
-      return nodes.count > count ? "The design uses \(counted(nodes.count, "node"))" : nil
+      return checkedLimit(
+        nodes.count > count ? "The design uses \(counted(nodes.count, "node"))" : nil)
     case .limit(let name, let metric, let bound):
-      return unmeasured ?? report.excess(of: name, metric, over: bound)
+      return checkedLimit(unmeasured ?? report.excess(of: name, metric, over: bound))
     case .capacity(let count):
       report.load.capacity = count
-      return unmeasured ?? report.overload
+      return checkedLimit(unmeasured ?? report.overload)
     }
+  }
+
+  private func checkedLimit(_ excess: String?) -> Anomaly? {
+    current.examine()
+    return excess.map { Anomaly("unmet limit", witness: $0) }
+  }
+
+  private func race(_ requests: [DesignRequest], in trial: DesignTrial) throws(EngineError)
+    -> Anomaly?
+  {
+    let statements = requests.enumerated().flatMap { index, request in
+      (operations[request.operation.name] ?? []).map {
+        (family: $0.family, client: "\(index)", text: $0.text)
+      }
+    }
+    let overlap = try StatementOverlap(statements, on: design.workbench)
+    let reason = try trial.race()
+    coverage.noteRace(of: requests, trial.search, overlap)
+    report.orderCount += trial.orderCount
+    report.deadlockCount += trial.deadlockCount
+    if overlap.isSerializedByOneWriter || overlap.hasHiddenRace && !trial.hasOverlap {
+      current.withhold(because: StatementOverlap.oneWriterReason)
+    }
+    return reason.map { Anomaly("race condition", witness: $0) }
   }
 
   private func wait(_ seconds: Int) throws(EngineError) {
@@ -209,7 +248,7 @@ final class DesignJudge {
 
   private func call(
     _ requests: [DesignRequest], _ schedule: DesignWorkload.Schedule, _ toleratedErrorPercent: Int
-  ) throws(EngineError) -> String? {
+  ) throws(EngineError) -> Anomaly? {
     let isMeasured = schedule == .measure || schedule == .remeasure
     var meters: [(family: Int, meter: LoadMeter)] = []
     defer { for (_, meter) in meters { meter.close() } }
@@ -232,10 +271,13 @@ final class DesignJudge {
       if let failure = call.failure {
         errorCount += 1
         guard 100 * errorCount > toleratedErrorPercent * requests.count else { continue }
-        return "\(request.name)\(errorCount > 1 ? " and earlier calls" : "") failed: \(failure)"
+        let calls = request.name + (errorCount > 1 ? " and earlier calls" : "")
+        return Anomaly("failed call", witness: "\(calls) failed: \(failure)")
       }
+      current.examine()
+      whole.examine()
       if let fault = request.fault(of: call, expecting: try reference.result(of: request)) {
-        return fault
+        return Anomaly("wrong result", witness: fault)
       }
     }
     return nil

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Workbench
 
 /// The result of `\judge`: the measured costs beside the workload's par, and a verdict on each
@@ -32,6 +33,9 @@ struct DesignReport: ViewModel {
 
   var seed: UInt64
   var parSharePercent: Int?
+  var judgment = Judgment.unchecked(reason: "no requirement was tested")
+  /// The orders of all races, and those of them in which a call was aborted to break a deadlock.
+  var orderCount = 0, deadlockCount = 0
   var verdicts: [Verdict] = []
   var costs: [Cost] = []
   /// The costs after the data has grown.
@@ -39,7 +43,16 @@ struct DesignReport: ViewModel {
   var notTested: [String] = []
   var load = CapacityViewModel()
 
-  var hasPassed: Bool { verdicts.allSatisfy { $0.status == .held } }
+  var hasPassed: Bool { judgment.evidence != nil }
+
+  private var headline: FigureText {
+    var text = judgment.text(pass: "no violation")
+    if hasPassed, orderCount > 0 { text.append(" and \(counted(orderCount, "order"))", .good) }
+    if deadlockCount > 0 {
+      text.append("; a deadlock forced a retry in \(counted(deadlockCount, "order"))", .warning)
+    }
+    return text
+  }
 
   func excess(of name: String, _ metric: DesignWorkload.Metric, over bound: Int) -> String? {
     let means = [("", costs), ("With more data, ", grownCosts)].compactMap { prefix, costs in
@@ -98,8 +111,9 @@ struct DesignReport: ViewModel {
     }
     let tally =
       "\(verdicts.count { $0.status == .held }) of \(counted(verdicts.count, "requirement")) held"
-    notes.append(
-      FigureNote(hasPassed ? "PASSED" : "FAILED", FigureText(tally, hasPassed ? .good : .bad)))
+    let label = hasPassed ? "PASSED" : judgment.isViolated ? "FAILED" : "UNTESTED"
+    notes.append(FigureNote(label, FigureText(tally, hasPassed ? .good : .bad)))
+    parts.insert(.notes([FigureNote("", headline)]), at: 0)
     return .panel(
       Figure.Panel(
         title: "judge", subject: "seed \(seed)", body: .stack(parts + [.notes(notes)]), claim: nil))

@@ -30,6 +30,10 @@ final class DesignTrial {
   private let toleratedErrorPercent: Int
   private var expectations: [[Int]: Expectation] = [:]
   private(set) var search = RaceSearch()
+  /// The orders of the race that have run, and those of them with a deadlock.
+  private(set) var orderCount = 0, deadlockCount = 0
+  /// Whether a call was interrupted in some order.
+  private(set) var hasOverlap = false
 
   init(
     _ requests: [DesignRequest], waitSeconds: Int?, checks: [DesignWorkload.Calls],
@@ -60,6 +64,7 @@ final class DesignTrial {
   private func violation(in run: inout RaceRun) throws(EngineError) -> String? {
     let start = run
     var interruption: String?
+    var hasDeadlocked = false
     let reason = try violation { (copy) throws(EngineError) in
       let clients = requests.enumerated().map {
         DesignClient($1.call(in: operations), number: $0, of: copy, isStepwise: true)
@@ -78,8 +83,12 @@ final class DesignTrial {
         previous = next
         return next
       }
+      hasDeadlocked = copy.hasDeadlocked
       return clients.map(\.call)
     }
+    orderCount += 1
+    if hasDeadlocked { deadlockCount += 1 }
+    if interruption != nil { hasOverlap = true }
     return reason.map { reason in interruption.map { "\($0). Then \(reason)" } ?? reason }
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Workbench
 
 extension MetaCommand {
@@ -30,8 +31,9 @@ extension MetaCommand {
           + "report compares the cost per call with a par, and gives a verdict on each "
           + "requirement. If one is violated, a script exits with status 4. A pass lists what was "
           + "not tested.",
-        "Concurrent calls run in many orders, and can overlap inside sql and doc statements. A "
-          + "call is repeated after a serialization failure, a deadlock or a write conflict.",
+        "Concurrent calls run in many orders. They can overlap inside sql and doc statements, and "
+          + "on a ring. A call is repeated after a serialization failure, a deadlock or a write "
+          + "conflict. A race that Loupe cannot overlap gets a `?` and status 1.",
         "`\\view capacity` shows each node's load in the last run. Capacity is Loupe's own model: "
           + "a number of rows read and written. An overloaded node does not slow down. A "
           + "topology with `capacity=` is refused, as are `spanner` and `multileader`.",
@@ -64,7 +66,9 @@ extension MetaCommand {
           workload, operations: script.operations, on: context.workbench, seed: seed
         ).run()
         context.workbench.views.publish(report.load, as: .capacity)
-        if !report.hasPassed { script.noteVerdict(.violation) }
+        if !report.hasPassed {
+          script.noteVerdict(report.judgment.isViolated ? .violation : .untested)
+        }
         return .view(name: "judge", report)
       }
     },

@@ -16,12 +16,12 @@ extension MetaCommand {
       "Type the statements of two to four sessions, each with a prefix such as `sql/A`, or put "
         + "them in FILE. `\\race end` runs up to 1,000 orders on copies of your data, those with "
         + "the fewest switches between sessions first. `\\race off` discards the statements.",
-      "An order has an anomaly if running the sessions one after another cannot give its results "
-        + "and its final data. The smallest such order is shown with a column for each session, "
-        + "and a script exits with status 4. If the orders of whole statements have no "
-        + "anomaly, it also switches inside sql and doc statements. A race in which nothing "
-        + "overlapped gets a `?` and status 1, unless its statements are atomic in the real "
-        + "system.",
+      "An order has an anomaly if it deadlocks, or if running the sessions one after another "
+        + "cannot give its results and its final data. The smallest order of each kind is shown "
+        + "with a column for each session, and a script exits with status 4.",
+      "It also switches inside sql and doc statements, and sends statements at the same time on a "
+        + "ring or to several leaders. A race in which nothing overlapped gets a `?` and status 1, "
+        + "unless its statements are atomic on its topology.",
       "End a statement with `\\gset` to store its result in variables of its own session. The main "
         + "session's statements run before the race if they come first, and otherwise after it.",
       "SETTING is one of `\\compare`'s. During a comparison, the race runs on every side. "

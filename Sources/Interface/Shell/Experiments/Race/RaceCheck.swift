@@ -131,21 +131,26 @@ struct RaceCheck {
     return wrong
   }
 
-  /// The clients that change data when they run in this order.
-  private func writers(in order: [String]) throws(EngineError) -> [String] {
+  /// The transactions that change data when the clients run in this order.
+  private func writes(in order: [String]) throws(EngineError) -> [RecordedTransaction] {
     let (engine, budget) = (try context.makeEngine(variant: 0), origin.workbench.budget)
     let lacksDigest = origin.workbench.engines.openHosts.contains {
       ($0.engine as? ClusterEngine)?.bypassesWriteDigest == true
     }
-    var writers: [String] = []
-    for client in order {
+    var writes: [RecordedTransaction] = []
+    for transaction in order.flatMap(unit) {
       let (digest, changeCount) = (budget.writeDigest, engine.changeCount)
-      for transaction in unit(of: client) { _ = try engine.run(transaction) }
+      _ = try engine.run(transaction)
       if budget.writeDigest != digest || lacksDigest && engine.changeCount != changeCount {
-        writers.append(client)
+        writes.append(transaction)
       }
     }
-    return writers
+    return writes
+  }
+
+  private func writers(in order: [String]) throws(EngineError) -> [String] {
+    let sessions = Set(try writes(in: order).map(\.last.session))
+    return order.filter(sessions.contains)
   }
 
   /// A failed attempt to take a lock would succeed on the reference. So would a script's optimistic
@@ -200,20 +205,33 @@ struct RaceCheck {
       let own = unit(of: client)
       let last = own.last.flatMap { $0.operations.dropLast($0.isExplicit ? 1 : 0).last }
       guard !wrong.contains(where: { $0.time == last?.time }) else { return false }
-      if let last, overwritesWithStaleValue(last) { return false }
-      let wasAborted = own.count < transactions.count { $0.last.session == client }
-      if !wasAborted, try writers(in: [client]).isEmpty { return false }
+      guard try wasRefused(client, staleReads: wrong) else { return false }
     }
     return true
   }
 
-  /// Whether a write of a value from `\gset` has changed nothing only because another client has
-  /// just stored the same value. Its condition has not protected it.
-  private func overwritesWithStaleValue(_ operation: RecordedOperation) -> Bool {
-    guard play.templates[operation.time] != nil, let value = operation.completion?.value else {
-      return false
+  /// Whether a client that has changed nothing got an error, or had a condition that did not match.
+  /// Storing an equal value is still a write, even if the database skips it.
+  private func wasRefused(_ client: String, staleReads: [RecordedOperation]) throws(EngineError)
+    -> Bool
+  {
+    let wasAborted = unit(of: client).count < transactions.count { $0.last.session == client }
+    let intended = try writes(in: [client]).flatMap(\.operations)
+    guard let first = intended.first else { return wasAborted }
+    func support(_ operation: RecordedOperation) -> RaceSupport {
+      origin.workbench.families[operation.family].raceSupport
     }
-    return origin.workbench.families[operation.family].raceSupport.isRedundantWrite(value)
+    if intended.allSatisfy({ support($0).isRedundantWrite == nil }) { return true }
+    // The client must be able to tell its results from those of a write that takes effect.
+    let signs = try mismatches(in: [client]).filter { operation in
+      operation.session == client && operation.time >= first.time
+        && !staleReads.contains { $0.time == operation.time }
+    }
+    let isRedundant = signs.contains { operation in
+      guard let completion = operation.completion, completion.failure == nil else { return false }
+      return support(operation).isRedundantWrite?(operation.text, completion.value) == true
+    }
+    return !isRedundant && (wasAborted || !signs.isEmpty)
   }
 
   /// Names an anomaly between statements that no transaction groups.

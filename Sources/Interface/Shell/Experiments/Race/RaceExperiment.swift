@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Rendering
 import EngineHost
 import Workbench
@@ -62,7 +63,7 @@ struct RaceExperiment {
     try remember()
     guard draft.isAtServer else { return try explore(at: nil) }
     guard console.comparison == nil else {
-      throw .usage("end the console.comparison before a race on a server")
+      throw .usage("end the comparison before a race on a server")
     }
     let server = try RaceServer(for: whole, in: workbench)
     let result = Result { () throws(EngineError) in try explore(at: server) }
@@ -86,11 +87,13 @@ struct RaceExperiment {
         isMixed ? own : whole, on: side, variables: console.script.variables, server: server)
       viewModel.sides.append(try exploration.run())
     }
-    if viewModel.hasAnomaly || !viewModel.sides.allSatisfy(\.isTested) {
+    if viewModel.hasAnomaly || viewModel.sides.contains(where: { $0.judgment.evidence == nil }) {
       console.script.noteVerdict(viewModel.hasAnomaly ? .violation : .untested)
     }
+    // No isolation level prevents a deadlock.
     let suggestsLevel =
-      viewModel.hasAnomaly && !draft.settings.contains("serializable")
+      viewModel.sides.flatMap(\.anomalies).contains { $0.name != Anomaly.deadlock }
+      && !draft.settings.contains("serializable")
       && workbench.families[sides[0].family].shellSupport.namedSettings["serializable"] != nil
     if console.comparison == nil {
       console.experiments.hint =

@@ -10,9 +10,8 @@ import Workbench
 ///
 ///     RaceSearch ─ order ─► RacePlay ─ results ─► RaceCheck ─► tally and smallest witness
 ///
-/// The first search switches between statements. If that finds no anomaly, a second one also
-/// switches inside them. Many orders give the same results, and each distinct set of results
-/// is checked only once.
+/// The first search switches between statements, and a second one also switches inside them. Many
+/// orders give the same results, and each distinct set of results is checked only once.
 struct RaceExploration {
   private typealias Statement = RaceScript.Statement
 
@@ -37,17 +36,20 @@ struct RaceExploration {
   private let origin: Console
   /// Nil unless the orders run on a real server.
   private let server: RaceServer?
-  private var result: RaceViewModel.Side
+  private var result: RaceSide
   /// The queries that read the tables or keys that the statements name or change.
   private var finalReads: [Statement] = []
   /// The results of queries before the race.
   private var initialData: [Statement: RecordedValue] = [:]
   private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
   private var serialResults: [SerialOrder] = []
+  /// Whether even a serial order can go wrong, so that only the reference can judge.
+  private var canDiverge = false
 
-  init(_ script: RaceScript, on side: ComparedSide, variables: Variables, server: RaceServer?)
+  init(_ typed: RaceScript, on side: ComparedSide, variables: Variables, server: RaceServer?)
     throws(EngineError)
   {
+    let script = try typed.spreadOverLeaders(of: side.workbench)
     self.script = script
     clients = script.clients
     self.server = server
@@ -60,7 +62,7 @@ struct RaceExploration {
     programs = clients.map { client in script.racing.filter { $0.client == client } }
     origin = try side.console.copied(output: TextBuffer(), errors: TextBuffer())
     origin.script.variables = variables
-    result = RaceViewModel.Side(setting: side.setting, sessions: clients)
+    result = RaceSide(setting: side.setting, sessions: clients)
     let sessions = Set(script.racing.filter { $0.family == side.family }.map(\.session)).sorted()
     let settings = sessions.flatMap { session in
       side.sessionSetup.map { Statement(family: side.family, session: session, text: $0.text) }
@@ -91,7 +93,12 @@ struct RaceExploration {
     try server?.prepare(from: try origin.workbench.copied(), sessions: clients)
   }
 
-  mutating func run() throws(EngineError) -> RaceViewModel.Side {
+  mutating func run() throws(EngineError) -> RaceSide {
+    let overlap = try StatementOverlap(
+      script.racing.map { ($0.family, $0.client, $0.text) }, on: origin.workbench)
+    canDiverge = origin.workbench.engines.openHosts.contains {
+      ($0.engine as? ClusterEngine)?.canDiverge == true
+    }
     try runSerialOrders()
     var search = RaceSearch()
     while search.runCount < Self.orderCountMax, var run = search.nextRun() {
@@ -115,28 +122,16 @@ struct RaceExploration {
     }
     result.isExhaustive = search.isExhaustive
     result.forcedSwitchBound = search.completedBound
-    if result.anomalies.isEmpty { try switchInsideStatements() }
+    try switchInsideStatements(overlap)
+    result.conclude(overlap)
     return result
   }
 
-  private mutating func switchInsideStatements() throws(EngineError) {
-    var (canStep, serializedClients) = (false, Set<String>())
-    for statement in script.racing {
-      let host = try origin.workbench.engines.host(statement.family)
-      let support = host.family.raceSupport
-      canStep = canStep || support.canStep(on: host.engine)
-      let lacksPauses = support.stepper != nil && !support.canStep(on: host.engine)
-      let race = script.racing.filter { $0.family == statement.family }.map(\.text)
-      if !support.hasAtomicStatements, lacksPauses || !support.isAtomic(statement.text, race) {
-        result.isAtomic = false
-      }
-      if support.hiddenRace(statement.text) == .oneWriter {
-        serializedClients.insert(statement.client)
-      }
-    }
-    result.isSerializedByOneWriter = serializedClients.count > 1
-    guard canStep, server == nil else { return }
-    var search = RaceSearch(forcedSwitchCountMax: Self.stepwiseLimits.forcedSwitchCount)
+  private mutating func switchInsideStatements(_ overlap: StatementOverlap) throws(EngineError) {
+    guard overlap.canStep, server == nil else { return }
+    // Once the verdict is known, a shorter search looks for other kinds of anomaly.
+    var search = RaceSearch(
+      forcedSwitchCountMax: result.anomalies.isEmpty ? Self.stepwiseLimits.forcedSwitchCount : 1)
     var hasPaused = false
     while search.runCount < Self.stepwiseLimits.orderCount,
       hasPaused || search.completedBound == nil, var run = search.nextRun()
@@ -146,7 +141,7 @@ struct RaceExploration {
       hasPaused = hasPaused || play.hasPaused
       // The first search has run the others.
       guard !play.interruptedTimes.isEmpty else { continue }
-      result.hasOverlap = true
+      if !overlap.dependsOnTiming { result.hasOverlap = true }
       try count(play, of: run, isStepwise: true)
     }
     if hasPaused, !search.isExhaustive {
@@ -279,8 +274,13 @@ struct RaceExploration {
     let untouched = RacePlay(on: try origin.workbench.copied(), of: origin)
     while search.runCount < Self.orderCountMax, var run = search.nextRun() {
       let play = RacePlay(on: try origin.workbench.copied(), of: origin)
+      // The copy may have replayed statements from before the race.
+      _ = caveats(of: play.workbench)
       try play.play(programs, &run)
       search.finish(run)
+      for caveat in caveats(of: play.workbench) where !result.caveats.contains(caveat) {
+        result.caveats.append(caveat)
+      }
       if let session = play.unfinished {
         throw .usage(
           "\(session.label) does not end its transaction", hint: "Commit or roll it back.")
@@ -298,6 +298,11 @@ struct RaceExploration {
       if !play.isStuck { try findData(after: play, untouched: untouched) }
     }
     if let operation = failing?.first?.operation { throw Self.error(in: operation) }
+  }
+
+  private func caveats(of copy: Workbench) -> [String] {
+    guard server == nil else { return [] }
+    return copy.engines.openHosts.flatMap { $0.family.raceSupport.caveats(of: $0.engine) }
   }
 
   /// A statement can change data that it does not name, through a view, a routine or a trigger.
@@ -345,7 +350,7 @@ struct RaceExploration {
     let (key, order) = (play.results, (run.schedule, isStepwise))
     if let known = verdicts[key] { return known }
     let check = try RaceCheck(play, clients: clients, origin: origin)
-    var verdict = try check.verdict(given: serialResults.map(\.pattern))
+    var verdict = try check.verdict(given: canDiverge ? [] : serialResults.map(\.pattern))
     let matching = serialResults.filter { $0.pattern.matches(key) }
     let expected = matching.map(\.generated)
     if server == nil, !play.isStuck, run.forcedSwitchCount > 0, !expected.isEmpty,

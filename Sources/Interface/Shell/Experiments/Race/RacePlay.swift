@@ -15,7 +15,18 @@ final class RacePlay {
   /// A statement in flight, with the indexes of its operation and of its program.
   private typealias Running = (own: HostedClient, statement: Statement, index: Int, program: Int)
 
+  /// A statement that was aborted to break a deadlock.
+  struct Deadlock {
+    let victim: RecordedOperation
+    /// Empty if the engine is a real server.
+    let cycle: [RaceSupport.LockWait]
+  }
+
   let workbench: Workbench
+  /// False for the setup, which later copies replay from the undo journal.
+  private let isDisposable: Bool
+  /// The first one.
+  private(set) var deadlock: Deadlock?
   private let files: any FileStore
   private(set) var operations: [RecordedOperation] = []
   /// The clients that have given up.
@@ -42,6 +53,7 @@ final class RacePlay {
 
   init(on workbench: Workbench, of console: Console, isStepwise: Bool = false) {
     self.workbench = workbench
+    isDisposable = workbench !== console.workbench
     files = console.files
     variables = console.script.variables
     self.isStepwise = isStepwise
@@ -120,6 +132,12 @@ final class RacePlay {
       workbench.engines.isReplicated(statement.family) ? statement.session : statement.client
     let session = try workbench.hostedSession(family: statement.family, session: name)
     sessions.append(session)
+    // Statements that do not overlap see each other's writes, on whichever node they run.
+    if isDisposable, running.isEmpty, let cluster = session.host.engine as? ClusterEngine,
+      cluster.mergesWrites
+    {
+      cluster.drain()
+    }
     let typed = Array(statement.text.utf8)
     let known = ownVariables[statement.client] ?? variables
     let bytes = known.substituting(typed.span) { session.variableSites(in: $0) }
@@ -153,6 +171,11 @@ final class RacePlay {
       completion.time = time
       completion.step = operations.count
       operations[index].completion = completion
+      if completion.isDeadlock, deadlock == nil {
+        let cycle = workbench.families[statement.family].raceSupport.deadlockCycle(
+          ofVictim: own.connection.session.session)
+        deadlock = Deadlock(victim: operations[index], cycle: cycle)
+      }
       // The statements that it has unblocked may have written too.
       if completion.status.hasWritten == true, completion.failure == nil,
         !operations[index].wasInTransaction, !completion.isInTransaction,

@@ -1,4 +1,6 @@
 import EngineAPI
+import EngineHost
+import Topologies
 import Workbench
 
 /// The statements of a race, which the script reader collects without running them.
@@ -33,6 +35,25 @@ struct RaceScript {
       part[keyPath: list].removeAll { $0.family != family }
     }
     return part
+  }
+
+  /// Gives each client that names no node a leader of its own, where several accept writes.
+  /// A session that is already open stays where it is, because it may have variables.
+  func spreadOverLeaders(of workbench: Workbench) throws(EngineError) -> RaceScript {
+    var spread = self
+    let clients = clients
+    for (index, statement) in racing.enumerated()
+    where statement.session == statement.client && workbench.engines.isReplicated(statement.family)
+    {
+      let host = try workbench.engines.host(statement.family)
+      guard let leaders = (host.engine as? ClusterEngine)?.independentLeaders, !leaders.isEmpty,
+        host.existingSession(named: statement.session) == nil,
+        let position = clients.firstIndex(of: statement.client)
+      else { continue }
+      let node = leaders[position % leaders.count]
+      spread.racing[index].session = ClientIdentity(statement.client, node: node).name
+    }
+    return spread
   }
 
   var isEmpty: Bool { setup.isEmpty && racing.isEmpty }

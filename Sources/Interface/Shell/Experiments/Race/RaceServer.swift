@@ -15,6 +15,10 @@ final class RaceServer {
     WHERE context = 'user' AND name !~ '^(loupe\\.|transaction_)' AND (source <> 'default'
       OR name IN ('default_transaction_isolation', 'search_path', 'TimeZone'))
     """
+  private static let analyzeQuery = """
+    SELECT format('ANALYZE %I.%I;', schemaname, relname) FROM pg_stat_user_tables
+    WHERE coalesce(last_analyze, last_autoanalyze) IS NOT NULL AND schemaname !~ '^pg_'
+    """
 
   let summary: String
   private let workbench: Workbench
@@ -69,6 +73,29 @@ final class RaceServer {
           "a race on a server copies the data for each order, so it takes at most 1 MB of it")
       }
     }
+    let analyzed = HostedClient(main, on: origin).submit(Self.analyzeQuery)
+    if let error = analyzed?.failure { throw error }
+    let text = dump
+    let statements = main.session.statementRanges(in: text.span).map {
+      String(decoding: text[$0], as: UTF8.self)
+    }
+    let script = Self.buildingIndexesFirst(statements) + (analyzed?.value.scalars ?? [])
+    dump = Array(script.joined(separator: "\n").utf8)
+  }
+
+  /// Building an index over rows tells PostgreSQL's planner how small the table is. It would then
+  /// scan the table, and SERIALIZABLE would lock all of it, although the user never ran ANALYZE.
+  private static func buildingIndexesFirst(_ statements: [String]) -> [String] {
+    func code(of statement: String) -> String {
+      statement.split(separator: "\n").drop { $0.hasPrefix("--") }.prefix(2).joined()
+    }
+    guard let data = statements.firstIndex(where: { code(of: $0).hasPrefix("COPY ") }) else {
+      return statements
+    }
+    let index = /CREATE (UNIQUE )?INDEX |ALTER TABLE .* ADD CONSTRAINT \S+ (PRIMARY KEY|UNIQUE)\s/
+    func buildsIndex(_ text: String) -> Bool { code(of: text).prefixMatch(of: index) != nil }
+    let rest = statements[data...]
+    return Array(statements[..<data]) + rest.filter(buildsIndex) + rest.filter { !buildsIndex($0) }
   }
 
   /// Runs `play` on a workbench whose sessions are on the server.

@@ -144,6 +144,9 @@ struct LockReader {
     guard let run = session.run, let wait = run.wait else { return nil }
     var (target, mode) = describe(of: wait)
     if let row = run.awaitedRow { (target, mode) = ("row \(name(of: row))", "wanted") }
+    if let branch = session.branches?.waiting, let row = branch.session.run?.awaitedRow {
+      target = "row \(LockReader(branch.engine).name(of: row)) on n\(branch.shard + 1)"
+    }
     return LocksViewModel.Row(
       target: target, mode: mode, session: session.name, isGranted: false,
       waitMilliseconds: engine.environment.time.nowMilliseconds - run.waitStartMilliseconds,

@@ -18,6 +18,10 @@ protocol RunContext: PlanningContext {
   func wait(forTransactions parts: [TransactionID], of row: RowLocks.Row?) throws(EngineError)
   /// Lets other sessions run before a plan starts, if a test of races asks for that.
   func pauseAfterSnapshot() throws(EngineError)
+  /// The same between a statement's locks.
+  /// - Parameter row: nil for a new key or an advisory lock.
+  func pauseBeforeLock(on row: RowLocks.Row?) throws(EngineError)
+  var pausesBetweenLocks: Bool { get }
   var claimedRows: [RowClaims.Held] { get set }
 
   // MARK: - Services of the sessions layer

@@ -84,11 +84,13 @@ struct RowClaims {
   /// Locks a row, waiting for conflicting transactions.
   /// - Parameter keepsLock: whether to record a row lock even if the row is unchanged. A writer
   ///   needs none, because its xmax serves as the lock.
+  /// - Parameter mayPause: false if the caller has just paused for this row's key.
   /// - Throws: 40001, 55P03.
   func claim(
     _ version: Int, _ strength: RowLockStrength, wait: LockingClause.Wait = .block,
-    keepsLock: Bool
+    keepsLock: Bool, mayPause: Bool = true
   ) throws(EngineError) -> RowClaim {
+    if mayPause { try session.pauseBeforeLock(on: RowLocks.Row(heap: heap.id, version: version)) }
     while true {
       if let claim = try followUpdateChain(version, strength, wait, keepsLock) { return claim }
     }

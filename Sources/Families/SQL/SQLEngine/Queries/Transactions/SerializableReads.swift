@@ -33,8 +33,10 @@ struct SerializableReads {
     to upper: [SQLValue]?, isUpperInclusive: Bool
   ) {
     guard entryCount > SerializableTransactions.keysPerIndexPage else {
+      tracker.hasSearchedSmallIndex = true
       return tracker.addLock(.index(id), by: transaction)
     }
+    tracker.hasSearchedLargeIndex = true
     tracker.addRangeLock(
       id,
       SerializableTransactions.KeyRange(

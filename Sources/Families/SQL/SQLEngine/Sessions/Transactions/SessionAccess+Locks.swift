@@ -4,6 +4,7 @@ import EngineAPI
 extension SessionAccess {
   /// - Returns: whether the lock was acquired; always true if `waits` is set.
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
+    try session.pauseBeforeLock(on: nil)
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let part = lock.isTransactionLevel ? session.lockSubtransaction : TransactionManager.none
     let (locks, target) = (session.database.locks, lock.target(in: session.databaseID))

@@ -2,10 +2,13 @@ import EngineAPI
 
 /// Pauses a session's statements after each snapshot, so that other sessions can commit between a
 /// statement's reads and its writes, as they can in PostgreSQL. Each statement of a routine pauses
-/// too, and a statement outside a transaction block pauses again before it commits.
+/// too, and a statement outside a transaction block pauses again before it commits. A statement
+/// also pauses between its first few locks, so that two statements can deadlock.
 ///
 /// A pause is a sleep without an end. It is not journaled, so it is only for disposable copies.
 package struct SnapshotPauses {
+  /// Each pause multiplies the orders of a race, so a statement takes its later locks without one.
+  package static let lockCountMax = 5
   fileprivate static let pause = Wait.time(milliseconds: .max)
 
   private let session: SQLSession
@@ -30,5 +33,20 @@ extension SQLSession {
       return
     }
     try wait(for: SnapshotPauses.pause)
+  }
+
+  var pausesBetweenLocks: Bool { (branch?.origin ?? self).pausesAfterSnapshots }
+
+  func pauseBeforeLock(on row: RowLocks.Row?) throws(EngineError) {
+    // A branch works for its router's statement.
+    let owner = branch?.origin ?? self
+    guard owner.pausesAfterSnapshots, let run = owner.run else { return }
+    let lock = row.map { StatementRun.LockedRow(shard: branch?.shard, row: $0) }
+    guard lock == nil || lock != run.lastLockedRow else { return }
+    run.lastLockedRow = lock
+    run.lockCount += 1
+    guard (2...SnapshotPauses.lockCountMax).contains(run.lockCount) else { return }
+    try owner.pauseAfterSnapshot()
+    try branch?.requireTransaction()
   }
 }

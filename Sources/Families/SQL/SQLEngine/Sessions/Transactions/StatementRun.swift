@@ -3,6 +3,11 @@ import SQLSyntax
 
 /// The state of one statement from start to finish.
 final class StatementRun {
+  struct LockedRow: Equatable {
+    var shard: Int?
+    var row: RowLocks.Row
+  }
+
   let statement: Statement
   let values: [SQLValue]
   /// Set if the plan cache has the statement. ``values`` then holds the statement's literals.
@@ -37,6 +42,9 @@ final class StatementRun {
   var wait: Wait?
   /// The row that the statement is waiting for; nil for any other wait.
   var awaitedRow: RowLocks.Row?
+  /// The row, key and advisory locks that it has asked for, counted only for ``SnapshotPauses``.
+  var lockCount = 0
+  var lastLockedRow: LockedRow?
   /// When the wait began, on the environment's clock.
   var waitStartMilliseconds: Int64 = 0
   /// The error that has ended the wait. The statement gets it when it continues.

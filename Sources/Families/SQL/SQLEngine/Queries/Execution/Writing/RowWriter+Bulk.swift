@@ -23,7 +23,7 @@ extension RowWriter {
         others.append(try lossyKeys(of: columns.map { $0[row] }, false))
       }
     }
-    guard let (columns, keys) = completed,
+    guard !pausesBetweenKeys, let (columns, keys) = completed,
       try areValid(keys, checkedAt: waitCount)
     else {
       for row in 0..<count {

@@ -32,6 +32,7 @@ extension RowWriter {
     throws(EngineError) -> [SQLValue]?
   {
     lastHadConflict = false
+    if pausesBetweenKeys { try context.session.pauseBeforeLock(on: nil) }
     // The conflicting row may be deleted or updated while we wait for its lock; if so, start over.
     while true {
       guard let conflict, let existing = try findConflict(row, conflict) else {
@@ -49,12 +50,19 @@ extension RowWriter {
       let changed = conflict.values.map(\.attribute)
       let strength: RowLockStrength =
         plan.claimed.keyColumns.contains(where: changed.contains) ? .update : .noKeyUpdate
-      guard case .current = try claims.claim(existing, strength, keepsLock: true) else { continue }
+      guard case .current = try claims.claim(existing, strength, keepsLock: true, mayPause: false)
+      else { continue }
       try requireVisible(existing)
       return try resolve(conflict, existing, row)
     }
     try queueEvents(.insert, old: nil, new: row, isMove: event == .updated)
     return row
+  }
+
+  /// A new key in a unique index blocks other inserts of that key, as a lock would.
+  var pausesBetweenKeys: Bool {
+    context.session.pausesBetweenLocks
+      && plan.indexes.contains { $0.isUnique || $0.exclusion != nil }
   }
 
   /// Whether the current statement created this row version.
@@ -108,7 +116,9 @@ extension RowWriter {
       row[attribute] = try value.value(input, statement)
     }
     // The expressions can run a WITH query or a function that changes the same row.
-    guard case .current = try claims.claim(existing, .noKeyUpdate, keepsLock: false) else {
+    guard
+      case .current = try claims.claim(existing, .noKeyUpdate, keepsLock: false, mayPause: false)
+    else {
       return nil
     }
     guard let row = try fireBeforeUpdate(existing, before, row) else { return nil }

@@ -44,6 +44,8 @@ final class SerializableTransactions {
   private var ranges: [ObjectID: [KeyRange]] = [:]
   /// A logical clock that counts prepares and commits.
   private(set) var clock = 0
+  /// Whether an index of one page, and a larger one, have been searched. See ``RaceFacts``.
+  var hasSearchedSmallIndex = false, hasSearchedLargeIndex = false
 
   /// Starts tracking a transaction when it takes its snapshot.
   /// - Parameter exporter: the transaction whose snapshot it imports.
