@@ -206,7 +206,8 @@ let runtime: [Target] = [
 
 let clusters: [Target] = [
   module("Clusters/ConsistencyCheckers", uses: ["Core"]),
-  module("Clusters/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
+  module(
+    "Clusters/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI", "Experiments"]),
   module(
     "Clusters/Topologies",
     uses: ["ConsistencyCheckers", "EngineAPI", "Experiments", "Simulation", "Storage"]),
@@ -214,7 +215,9 @@ let clusters: [Target] = [
 
 let teaching: [Target] = [
   module("Teaching/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
-  module("Teaching/Labs", uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation"]),
+  module(
+    "Teaching/Labs",
+    uses: ["ConsistencyCheckers", "EngineAPI", "Experiments", "JavaScript", "Simulation"]),
 ]
 
 let interface: [Target] = [
@@ -273,8 +276,8 @@ let plugins: [Target] = [
 
 let programModules = [
   "BundledLessons", "CAllocator", "CStartup", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
-  "Lessons", "LineEditor", "POSIX", "RemoteClient", "Rendering", "Server", "Shell", "Simulation",
-  "Sockets", "Storage", "TLS", "Topologies", "Workbench",
+  "Experiments", "Lessons", "LineEditor", "POSIX", "RemoteClient", "Rendering", "Server", "Shell",
+  "Simulation", "Sockets", "Storage", "TLS", "Topologies", "Workbench",
 ]
 
 let program: Target = .executableTarget(

@@ -68,6 +68,33 @@ public enum HistoryChecker {
     return head + verdicts(on: try ObjectHistory(record), countMax: countMax)
   }
 
+  /// The number of operations whose known result can contradict a model. Without one, such as in
+  /// a history of only writes, every property holds trivially.
+  public static func observationCount(in history: History) throws(EngineError) -> Int {
+    let record = history.record
+    if let entries = record["txns"]?.elements {
+      return entries.count { entry in
+        entry["type"] == "ok"
+          && entry["ops"]?.elements?.contains { $0.elements?.first == "r" } == true
+      }
+    }
+    if record["model"] == "bank" {
+      return (record["ops"]?.elements ?? []).count { entry in
+        guard let parts = entry.elements, parts.count == 7, parts[1] == "read" else { return false }
+        switch parts[4] {
+        case .object, .array: return true
+        default: return false
+        }
+      }
+    }
+    return try ObjectHistory(record).operations.count { operation in
+      switch operation.action {
+      case .write, .append, .add, .enqueue: false
+      case .read, .compareAndSet, .dequeue, .acquire, .release: operation.result != nil
+      }
+    }
+  }
+
   /// The operations that demonstrate a violation; nil if none was found.
   public static func witness(in history: History) throws(EngineError) -> Witness? {
     try Witness(of: history.record)

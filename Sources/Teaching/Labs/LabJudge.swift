@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import JavaScript
 import Simulation
 
@@ -50,6 +51,13 @@ package final class LabJudge {
   /// - Parameter shrinks: false if only the verdict is needed.
   /// - Throws: `interrupted`.
   package func report(shrinks: Bool = true) throws(EngineError) -> LabReport {
+    var check = Check(.schedules, of: "operation")
+    var report = try search(shrinks: shrinks, &check)
+    report.conclude(check, ifEmpty: "no operation has succeeded in these schedules")
+    return report
+  }
+
+  private func search(shrinks: Bool, _ check: inout Check) throws(EngineError) -> LabReport {
     var report = LabReport(file: program.path, workload: settings.workload.name)
     var simplest: LabReport?
     var measured: (costs: [LabCost], violation: LabViolation?)?
@@ -77,6 +85,7 @@ package final class LabJudge {
       }
       report.runCount += 1
       report.operationCount += run.operations.count
+      check.examine(run.operations.count { $0.result != nil })
       if let violation {
         // Each attempt to shrink an endless loop would run it to the limit again.
         if violation.name == "endless loop" { shrinkingWork = Self.shrinkingWorkMax }

@@ -1,5 +1,6 @@
 import ConsistencyCheckers
 import EngineAPI
+import Experiments
 import POSIX
 import Rendering
 import Shell
@@ -45,6 +46,10 @@ struct HistoriesCommand {
       errors.write("\(path): \(error.message)\n")
       return .statementFailed
     }
+    guard bytes.contains(where: { $0 > 0x20 }) else {
+      errors.write("\(path): the file has no history\n")
+      return .checkIncomplete
+    }
     var status = ExitStatus.ok
     for (index, line) in bytes.split(separator: 0x0A, omittingEmptySubsequences: false).enumerated()
     where line.contains(where: { $0 > 0x20 }) {
@@ -67,24 +72,32 @@ struct HistoriesCommand {
     let verdict = try HistoryChecker.check(history)
     let microseconds = (clock.monotonicNanoseconds - start) / 1000
     let took = JSON.Member("microseconds", .int(microseconds))
-    output.write(JSON.object(verdict + [took]).serialized() + "\n")
+    let judgment = Self.judgment(
+      of: verdict.filter { $0.name != "id" },
+      observationCount: try HistoryChecker.observationCount(in: history))
+    let summary = JSON.Member("judgment", JSON(reflecting: judgment))
+    output.write(JSON.object(verdict + [took, summary]).serialized() + "\n")
     let isViolated = verdict.contains { $0.value == false && !$0.name.hasPrefix("G1") }
     if let renderer, isViolated, let witness = try HistoryChecker.witness(in: history) {
       renderer.render(Self.figure(of: witness, at: location), to: output)
     }
-    return Self.status(of: verdict.filter { $0.name != "id" })
+    return judgment.isViolated ? .checkFailed : judgment.evidence == nil ? .checkIncomplete : .ok
   }
 
-  private static func status(of verdict: [JSON.Member]) -> ExitStatus {
+  private static func judgment(of verdict: [JSON.Member], observationCount: Int) -> Judgment {
+    var check = Check(.serialOrder, of: "operation")
+    check.examine(observationCount)
     // G1a and G1b are anomalies, and the other members are properties.
-    if verdict.contains(where: { $0.value == .bool($0.name.hasPrefix("G1")) }) {
-      return .checkFailed
+    for member in verdict where member.value == .bool(member.name.hasPrefix("G1")) {
+      let name = member.value == true ? member.name : "violation of \(member.name)"
+      check.report(Anomaly(name, witness: "\(member.name) is \(member.value.serialized())"))
     }
     let strongest = ["linearizable", "strict_serializable"]
     let isDecided =
       verdict.contains { strongest.contains($0.name) && $0.value == true }
       || !verdict.contains { $0.value == .null }
-    return isDecided ? .ok : .checkIncomplete
+    if !isDecided { check.withhold(because: "a property is undecided") }
+    return check.conclude(ifEmpty: "no operation has observed the data")
   }
 
   private static func figure(of witness: Witness, at location: String) -> Figure {

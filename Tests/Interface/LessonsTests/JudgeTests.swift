@@ -176,7 +176,7 @@ import Testing
     ("observe", ["SELECT 23505;", "check"], "Expected: An insert fails."),
     ("observe", ["DROP TABLE t;"], "Keep the table. Type reset"),
     ("shake", ["\\topology kv quorum nodes=3 r=2 w=2 sloppy=off"], "[x]"),
-    ("shake", ["\\topology kv quorum nodes=3 r=1 w=1"], "no read is stale no violated"),
+    ("shake", ["\\topology kv quorum nodes=3 r=1 w=1"], "no read is stale no ✗ violated"),
     ("two", ["SET x mine", "GET x"], "\"lesson\""),
     ("two", ["skip", "SET y 2"], "[x]"),
     // Corrections.

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 
 /// The results of `\shake`, which runs a number of random fault schedules.
 public struct NemesisReport: ViewModel {
@@ -20,15 +21,15 @@ public struct NemesisReport: ViewModel {
   /// The failing schedule with the fewest faults, minimized. `witness` describes its violation.
   var shortest: Schedule?
   var witness: String?
+  var judgment = Judgment.unchecked(reason: "no schedule has run")
 
-  /// Whether no run violated a property.
-  public var holds: Bool { breaks.isEmpty }
+  /// Whether operations have succeeded, and no run violated a property.
+  public var holds: Bool { judgment.evidence != nil }
 
   public var claim: Claim? {
     guard let shortest, let witness else {
       return Claim(
-        "the checkers found no violations of \(subject)'s guarantees in "
-          + "\(counted(runCount, "schedule"))", .observation)
+        judgment.text(pass: "no violation of \(subject)'s guarantees").plain, .observation)
     }
     let faults = counted(shortest.steps.count, "fault is", "faults are")
     return Claim("\(faults) enough to violate \(witness)", .observation)
@@ -108,6 +109,7 @@ public enum Nemesis {
     var report = NemesisReport(
       subject: subject, runCount: seeds.count, operationCount: 0, eventCount: 0, breaks: [],
       occurrences: [:])
+    var check = Check(.schedules, of: "completed operation")
     var best: (schedule: Schedule, property: String, isDueToDefect: Bool)?
     for seed in seeds {
       guard !interrupt.isSet else { throw .interrupted() }
@@ -115,6 +117,7 @@ public enum Nemesis {
       let result = schedule.run()
       report.operationCount += result.history.operations.count
       report.eventCount += result.eventCount
+      result.examine(in: &check)
       for occurrence in result.occurrences { report.occurrences[occurrence, default: 0] += 1 }
       guard let property = violatedProperty(in: result) else { continue }
       let isShorter = schedule.steps.count < best?.schedule.steps.count ?? .max
@@ -128,6 +131,7 @@ public enum Nemesis {
         report.breaks.append(.init(property: property, count: 1, firstSeed: seed))
       }
     }
+    report.judgment = check.conclude(ifEmpty: SimulationResult.emptyReason)
     if let best {
       func isBroken(_ schedule: Schedule) -> Bool {
         !interrupt.isSet && schedule.run().broken?.hasPrefix(best.property) == true
@@ -163,7 +167,22 @@ public enum Nemesis {
   /// Parses and runs a saved schedule.
   public static func replay(_ text: String) throws(EngineError) -> any ViewModel {
     let schedule = try Schedule(parsing: text)
-    return ReplayReport(schedule: schedule, result: schedule.run())
+    let result = schedule.run()
+    var check = Check(.schedules, of: "completed operation")
+    result.examine(in: &check)
+    return ReplayReport(
+      schedule: schedule, result: result,
+      judgment: check.conclude(ifEmpty: SimulationResult.emptyReason))
+  }
+}
+
+extension SimulationResult {
+  fileprivate static let emptyReason = "no operation was completed"
+
+  fileprivate func examine(in check: inout Check) {
+    check.examine(history.operations.count { $0.hasSucceeded })
+    guard let broken, let property = Nemesis.violatedProperty(in: self) else { return }
+    check.report(Anomaly(property, witness: broken))
   }
 }
 
@@ -171,10 +190,10 @@ public enum Nemesis {
 struct ReplayReport: ViewModel {
   var schedule: Schedule
   var result: SimulationResult
+  var judgment: Judgment
 
   var claim: Claim? {
-    Claim(
-      result.broken ?? "the checkers found no violations in this schedule", .observation)
+    Claim(result.broken ?? judgment.text(pass: "no violation").plain, .observation)
   }
 
   var playback: Playback? {

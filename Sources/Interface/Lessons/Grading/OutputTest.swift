@@ -42,7 +42,7 @@ enum OutputTest: Equatable, Sendable {
       return inAnyOrder ? output.sorted() == initial?.sorted() : output == initial
     case .holds(let text):
       let verdicts = output.verdicts.filter { $0.contains(text) }
-      return !verdicts.isEmpty && !verdicts.contains { $0.contains("violated") }
+      return !verdicts.isEmpty && verdicts.allSatisfy { $0.contains(" held") }
     }
   }
 }
@@ -83,7 +83,8 @@ extension [String] {
 
   /// The rows of a checker's table of results. Unlike prose, they have padding between columns.
   var verdicts: [String] {
-    filter { $0.contains("  held") || $0.contains("  violated") }.map(\.collapsingWhitespace)
+    let results = ["  held", "  violated", "  ✓ held", "  ✗ violated", "  ✗ VIOLATED", "  ? not"]
+    return filter { results.contains(where: $0.contains) }.map(\.collapsingWhitespace)
   }
 }
 

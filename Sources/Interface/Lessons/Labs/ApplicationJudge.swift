@@ -49,11 +49,12 @@ final class ApplicationJudge {
 
   func report(isBrief: Bool) throws(EngineError) -> LabReport {
     if let problem = try call("setup") {
-      return LabReport(application: program, [], problem, runCount: 0)
+      return LabReport(application: program, [], problem, runCount: 0, isTested: false)
     }
     let shake = try ApplicationShake(
       workbench, .init(runCount: isBrief ? 8 : Self.runCount, failsOnlyWrites: true))
     var (violation, latest) = (LabViolation?.none, LabViolation?.none)
+    var verdict: ApplicationShake.Verdict?
     repeat {
       output = ""
       violation = try call("main")
@@ -63,8 +64,11 @@ final class ApplicationJudge {
         "printed: " + $0.prefix(200)
       }
       latest = violation ?? latest
-    } while try shake.finishRun(hasPassed: violation == nil) == nil
-    return LabReport(application: program, shake.report, latest, runCount: shake.runCount)
+      verdict = try shake.finishRun(hasPassed: violation == nil)
+    } while verdict == nil
+    return LabReport(
+      application: program, shake.report, latest, runCount: shake.runCount,
+      isTested: verdict != .untested)
   }
 
   /// Calls a function of the harness in a new process.

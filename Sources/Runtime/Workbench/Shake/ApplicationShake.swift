@@ -193,8 +193,8 @@ package final class ApplicationShake {
       return runCount == 1 ? .verdict(.failedWithoutFaults) : .run([])
     }
     if settings.replay != nil {
-      guard schedule.count < planned.count else { return .verdict(.passed) }
-      return .verdict(schedule.isEmpty ? .untested : .incomplete)
+      guard !schedule.isEmpty else { return .verdict(.untested) }
+      return .verdict(schedule.count < planned.count ? .incomplete : .passed)
     }
     let next = plan.next(
       after: log, injectedCount: schedule.count, remainingRunCount: settings.runCount - runCount,

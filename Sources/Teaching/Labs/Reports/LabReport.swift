@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// One measure of a program's efficiency, from a run without faults.
@@ -46,8 +47,9 @@ package struct LabReport: ViewModel {
   package var advice: String?
   package var isReplay = false
   var frames: DeferredFrames?
+  private(set) var judgment = Judgment.unchecked(reason: "no schedule has run")
 
-  package var hasPassed: Bool { violation == nil }
+  package var hasPassed: Bool { judgment.evidence != nil }
   package var canReplay: Bool { frames != nil }
 
   /// Whether the program has a typo, and so says nothing about the schedules.
@@ -63,7 +65,16 @@ package struct LabReport: ViewModel {
 
   /// The verdict in one line.
   package var summary: String {
-    violation.map { "\($0.name): \($0.explanation)" } ?? "passed"
+    violation.map { "\($0.name): \($0.explanation)" } ?? judgment.reason.map {
+      "not checked: \($0)"
+    } ?? "passed"
+  }
+
+  /// - Parameter check: has examined the runs.
+  mutating func conclude(_ check: Check, ifEmpty reason: String) {
+    var check = check
+    if let violation { check.report(Anomaly(violation.name, witness: violation.explanation)) }
+    judgment = check.conclude(ifEmpty: reason)
   }
 
   package var playback: Playback? {
@@ -85,9 +96,9 @@ package struct LabReport: ViewModel {
       parts.append(.notes([FigureNote("", text)]))
       parts += violation.stack.map { .text("  \($0)") }
     } else {
-      let counts = "\(counted(runCount, "schedule")) with \(counted(operationCount, "operation"))"
-      let summary = requests.isEmpty ? "No violation in \(counts)." : ""
-      parts.append(.notes([FigureNote("", "\("PASSED.", .good) \(summary)")]))
+      let schedules = requests.isEmpty ? " under \(counted(runCount, "schedule"))" : ""
+      let verdict = judgment.text(pass: "no violation\(schedules)")
+      parts.append(.notes([FigureNote("", hasPassed ? "\("PASSED.", .good) \(verdict)" : verdict)]))
       if let untested { parts.append(.notes([FigureNote("", "Not tested: \(untested).")])) }
     }
     if let advice, canReplay, !isReplay { parts.append(.text(advice)) }
@@ -127,10 +138,15 @@ package struct LabReport: ViewModel {
 }
 
 extension LabReport {
+  /// - Parameter isTested: whether faults have reached the program.
   package init(
-    application: NodeProgram, _ requests: [String], _ violation: LabViolation?, runCount: Int
+    application: NodeProgram, _ requests: [String], _ violation: LabViolation?, runCount: Int,
+    isTested: Bool
   ) {
     self.init(file: application.path, workload: "application")
     (self.requests, self.violation, self.runCount) = (requests, violation, runCount)
+    var check = Check(.schedules, of: "run")
+    if isTested { check.examine(runCount) }
+    conclude(check, ifEmpty: "the faults did not reach the program")
   }
 }
