@@ -107,4 +107,10 @@ import Testing
     let output = try ScratchHome(["h": Self.stale]).run(shell: "loupe histories h; echo $?").output
     #expect(output.split(separator: "\n").dropFirst() == ["4"])
   }
+
+  @Test(arguments: ["", #"{"txns": []}"#, edn("0 invoke write 1 / 0 ok write 1")])
+  func `a history without a result to check does not pass`(history: String) throws {
+    let output = try ScratchHome(["h": history]).run(shell: "loupe histories h; echo $?").output
+    #expect(output.split(separator: "\n").last == "1" && !output.contains("holds"))
+  }
 }

@@ -14,7 +14,7 @@ package enum Guarantee: String, Sendable {
     case .staleness: "no read is stale"
     case .monotonicity: "reads never go back in time"
     case .validity: "refused writes never appear"
-    case .linearizability: "compare-and-set is linearizable"
+    case .linearizability: "reads and writes are linearizable"
     case .convergence: "replicas converge after repair"
     case .uniqueness: "no duplicate or unknown values appear"
     case .agreement: "all nodes agree after healing"

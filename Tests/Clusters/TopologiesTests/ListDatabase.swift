@@ -10,16 +10,15 @@ import Topologies
 final class ListDatabase: RangeDatabase {
   static var support: RangeSupport {
     var shake = ShakeSupport { _ in
-      SetWorkload(
-        add: { ["append 0 \($0), commit"] }, read: ["snapshot, get 0, commit"],
-        values: { lists(in: $0).flatMap(\.self) })
+      var profile = ShakeProfile()
+      profile.isolation = .serializable
+      profile.schemaChanges = ["alter, commit", "alter, commit"]
+      return profile
     }
-    shake.transactions = { _ in
-      var workload = TransactionWorkload(
-        .serializable, schema: ["alter, commit"], statements: { all, _, _ in steps(all) },
-        reads: { lists(in: $0) })
+    shake.lists = { _ in
+      var workload = ListWorkload(
+        schema: ["alter, commit"], statements: { all, _ in steps(all) }, reads: { lists(in: $0) })
       workload.snapshotRead = { ["snapshot"] + steps($0) }
-      workload.schemaChanges = ["alter, commit", "alter, commit"]
       return workload
     }
     return RangeSupport(port: 0, shake: shake) { (store) throws(EngineError) in
@@ -27,11 +26,11 @@ final class ListDatabase: RangeDatabase {
     }
   }
 
-  private static func steps(_ operations: [TransactionWorkload.Operation]) -> [String] {
+  private static func steps(_ operations: [ListWorkload.Operation]) -> [String] {
     operations.map {
       switch $0 {
-      case .append(let key, let value), .add(let key, let value): "append \(key) \(value)"
-      case .readList(let key), .readBalance(let key): "get \(key)"
+      case .append(let key, let value): "append \(key) \(value)"
+      case .read(let key): "get \(key)"
       }
     } + ["commit"]
   }

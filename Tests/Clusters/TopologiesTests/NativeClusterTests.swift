@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Experiments
 import ServerKit
 import Testing
 
@@ -14,7 +15,7 @@ import Testing
 
   private struct Subject {
     let family: Family
-    let workload: SetWorkload
+    let workload: Topologies.Workload
     /// A cluster kind whose workload also runs on a single engine. It is `replicas` if that is a
     /// native cluster.
     let kind: String
@@ -23,8 +24,21 @@ import Testing
       family = try #require(ReplicationScriptTests.families.first { $0.name == name })
       let support = try #require(family.support(ClusterSupport.self))
       kind = support.servesReplicas ? "replicas" : "cluster"
-      let settings = try ClusterSettings(try Topology(parsing: [kind]), of: family, examples: [])
-      workload = try #require(family.support(ShakeSupport.self)).set(settings)
+      let target = try ShakeTarget(
+        [name, kind], among: [family], StatementBudget(interrupt: InterruptFlag()))
+      guard case .named(var set, let profile, _) = target.plan else {
+        throw EngineError.cluster(name)
+      }
+      set.sessionSetup += profile.sessionSetup
+      workload = set
+    }
+
+    func add(_ number: Int) -> [String] { filled(workload.write, n: number) }
+
+    private func filled(_ operation: Topologies.Workload.Operation?, n: Int = 0) -> [String] {
+      (operation?.statements ?? []).map {
+        Topologies.Workload.filling($0, with: [("key", 1), ("n", n)])
+      }
     }
 
     /// A cluster with the workload's schema and the numbers 1 and 2.
@@ -35,7 +49,7 @@ import Testing
     }
 
     func fill(_ bench: ClusterBench) throws {
-      try run(workload.schema + workload.sessionSetup + workload.add(1) + workload.add(2), bench)
+      try run(workload.schemaStatements() + workload.sessionSetup + add(1) + add(2), bench)
     }
 
     @discardableResult
@@ -52,8 +66,11 @@ import Testing
     }
 
     func numbers(in bench: ClusterBench) throws -> [Int] {
-      let statements = workload.sessionSetup + (workload.finalRead ?? workload.read)
-      return try workload.values(try #require(try run(statements, bench, in: "reader"))).sorted()
+      let last = try run(workload.sessionSetup + filled(workload.finalRead), bench, in: "reader")
+      let result = RecordedResult(.success(try #require(last)), family.outcomeSupport)
+      var numbers = ReadNumbers()
+      numbers.add(result.value, in: workload.format)
+      return numbers.values.sorted()
     }
   }
 
@@ -83,7 +100,7 @@ import Testing
       let disk = MemoryDisk()
       let bench = try subject.filledCluster(on: disk)
       let lines =
-        ["\\duplicate 10%", "\\stop n1", "\\advance 30s"] + subject.workload.add(3)
+        ["\\duplicate 10%", "\\stop n1", "\\advance 30s"] + subject.add(3)
         + ["\\start n1", "\\step 50"]
       return (lines.map(bench.run), try disk.image())
     }
@@ -96,7 +113,7 @@ import Testing
   func `undo reverts a fault and a write`(name: String) throws {
     let subject = try Subject(name)
     let bench = try subject.filledCluster()
-    try subject.run(subject.workload.add(3), bench)
+    try subject.run(subject.add(3), bench)
     _ = bench.run("\\stop n1")
     try bench.undo(stepCount: 1, skipsIdle: true)
     #expect((bench.host.engine as? ClusterEngine)?.cluster.isRunning(0) == true)

@@ -26,7 +26,7 @@ import Testing
       .report
     #expect(report.checks.first { $0.property == .durability }?.isGuaranteed == true)
     #expect(report.totals.acknowledgedCount > 0)
-    #expect(report.breaks.filter(\.isGuaranteed) == [])
+    #expect(report.unprovenGuarantees == [])
   }
 
   @Test(arguments: ["stream", "stream min.insync.replicas=1", "stream nodes=1"])
@@ -45,8 +45,9 @@ import Testing
   ])
   func `every kind of topology and workload keeps its guarantees`(subject: String) throws {
     let (report, _) = try Shake.test(try target(subject), seeds: Effort.seeds(1), budget.interrupt)
+    #expect(report.configuration.first?.isNumber == true, "it begins with the number of nodes")
     #expect(report.totals.acknowledgedCount > 0)
-    #expect(report.breaks.filter(\.isGuaranteed) == [])
+    #expect(report.unprovenGuarantees == [])
   }
 
   @Test(arguments: [
@@ -89,10 +90,10 @@ import Testing
 
   @Test func `a client that waits forever is reported`() throws {
     let target = try target("kv raft")
-    let (trial, clients) = try target.open(seed: 0)
-    trial.send(["BLPOP nothing 0"], to: nil, setup: [], take: { _, _ in }, fail: { _ in })
+    let (trial, workload) = try target.open(seed: 0)
+    trial.clients.send(.init("pop", ["BLPOP nothing 0"], isWrite: true, to: nil, setup: []))
     let quiet = ClusterSchedule(subject: target.subject, seed: 0, nodeCount: 3, clientCount: 0)
-    let violations = try trial.run(quiet, clients).violations
+    let violations = try trial.run(quiet, workload).violations
     #expect(violations == [.responsiveness: "c1 never got a response to `BLPOP nothing 0`"])
   }
 
@@ -101,37 +102,35 @@ import Testing
     weak var model: AnyObject?
     do {
       let target = try target(subject)
-      let (trial, clients) = try target.open(seed: 0)
+      let (trial, workload) = try target.open(seed: 0)
       model = trial.engine.model
-      _ = try trial.run(target.schedule(seed: 0), clients)
+      _ = try trial.run(target.schedule(seed: 0), workload)
     }
     #expect(model == nil)
   }
 
-  @Test func `checkers find write skew, torn transactions and missing money`() {
-    typealias Entry = TransactionHistory.Entry
-    func history(_ entries: [Entry], final: [[Int]]) -> TransactionHistory {
-      let last = Entry(
-        operations: [.readList(key: 0), .readList(key: 1)], start: 2, end: 3, reads: final)
-      return TransactionHistory(entries: entries + [last])
+  @Test func `checkers find write skew and torn transactions`() {
+    typealias Entry = ListHistory.Entry
+    func violations(_ entries: [Entry], final: [[Int]], at level: Isolation) -> Set<Guarantee> {
+      let last = Entry(operations: [.read(key: 0), .read(key: 1)], start: 2, end: 3, reads: final)
+      var result = TrialResult()
+      ListHistory(entries: entries + [last]).judge(at: level, &result)
+      return Set(result.violations.keys)
     }
     let skewed = [0, 1].map {
       Entry(
-        operations: [.readList(key: 1 - $0), .append(key: $0, element: $0)], start: 0, end: 1,
+        operations: [.read(key: 1 - $0), .append(key: $0, element: $0)], start: 0, end: 1,
         reads: [[]])
     }
-    #expect(history(skewed, final: [[0], [1]]).appendViolations(at: .snapshot) == [:])
-    #expect(
-      history(skewed, final: [[0], [1]]).appendViolations(at: .serializable)[.isolation] != nil)
-    #expect(history(skewed, final: [[0], []]).appendViolations(at: .snapshot)[.durability] != nil)
+    #expect(violations(skewed, final: [[0], [1]], at: .snapshot) == [])
+    #expect(violations(skewed, final: [[0], [1]], at: .serializable) == [.isolation])
+    #expect(violations(skewed, final: [[0], []], at: .snapshot).contains(.durability))
     let unknown = [
       Entry(operations: [.append(key: 0, element: 1), .append(key: 1, element: 2)], start: 0)
     ]
-    #expect(history(unknown, final: [[1], [2]]).appendViolations(at: .serializable) == [:])
-    #expect(history(unknown, final: [[], []]).appendViolations(at: .serializable) == [:])
-    #expect(history(unknown, final: [[1], []]).appendViolations(at: .perShard)[.atomicity] != nil)
-    #expect(history([], final: [[-5], [5]]).bankViolations == [:])
-    #expect(history([], final: [[-5], [0]]).bankViolations[.balance] != nil)
+    #expect(violations(unknown, final: [[1], [2]], at: .serializable) == [])
+    #expect(violations(unknown, final: [[], []], at: .serializable) == [])
+    #expect(violations(unknown, final: [[1], []], at: .perShard).contains(.atomicity))
   }
 
   /// Each search starts at a seed that is known to lose a write.
@@ -165,29 +164,54 @@ import Testing
     Issue.record("no schedule lost a write")
   }
 
-  @Test func `checkers distinguish stale, lost and invented values from indeterminate ones`() {
-    var history = SetHistory()
-    func read(_ values: [Int]) -> Int {
-      let index = history.begin(adding: nil, at: nil, 0)
-      history.end(index, values: values, 0)
-      return index
-    }
-    let (acknowledged, _) = (history.begin(adding: 1, at: 0, 0), history.begin(adding: 2, at: 0, 0))
-    _ = read([])
-    history.end(acknowledged, values: [], 0)
-    for values in [[1], [2, 1]] {
-      let index = read(values)
-      #expect(history.loss(by: index) == nil)
-    }
-    #expect(history.staleRead == nil && history.unexpectedValue == nil)
-    let last = read([2])
-    #expect(history.loss(by: last)?.text.contains("value 1") == true)
-    #expect(history.staleRead != nil)
-    let valid = history
-    for (values, words) in [([1, 1], "twice"), ([1, 3], "no client wrote")] {
-      history = valid
-      _ = read(values)
-      #expect(history.unexpectedValue?.text.contains(words) == true)
-    }
+  /// A checker that never sees a fault would pass too, so some rows expect a violation.
+  @Test(arguments: namedWorkloads)
+  func `a named workload finds what its setting allows, and nothing else`(
+    subject: String, seed: UInt64, violated: [Guarantee]
+  ) throws {
+    let (report, _) = try Shake.test(try target(subject), seeds: seed..<seed + 1, budget.interrupt)
+    #expect(report.breaks.map(\.property) == violated)
+    #expect(report.unprovenGuarantees == [])
+  }
+
+  private static let namedWorkloads: [(String, UInt64, [Guarantee])] = [
+    ("kv workload=counter", 0, [.durability]), ("kv merge=crdt nodes=3 workload=counter", 0, []),
+    ("doc workload=register", 1, [.staleness, .linearizability]), ("cql workload=register", 0, []),
+    ("sql sharded workload=bank", 0, [.snapshotBalance]),
+    ("sql raft workload=counter-rmw", 0, [.durability]),
+    ("sql majority isolation=repeatable_read workload=counter-rmw", 0, []),
+    ("doc multileader workload=counter", 0, [.durability, .staleness]),
+    ("queue type=quorum workload=queue", 0, []),
+  ]
+
+  @Test(arguments: [
+    ("kv raft", [Guarantee.staleness, .responsiveness]),
+    ("cql", [.durability, .staleness, .monotonicity, .linearizability, .responsiveness]),
+  ])
+  func `a guarantee that nothing has tested does not pass`(subject: String, open: [Guarantee])
+    throws
+  {
+    let target = try target(subject)
+    let idle = ClusterSchedule(
+      subject: target.subject, seed: 0, nodeCount: target.nodeCount, clientCount: 0)
+    var report = try target.emptyReport(for: idle, isReplay: true)
+    report.add(try target.run(idle), seed: 0)
+    #expect(report.checks.filter { $0.judgment.reason != nil }.map(\.property) == open)
+    #expect(report.claim?.words.contains(#"could not check "no "#) == true)
+  }
+
+  @Test func `the headline counts deadlocks`() throws {
+    let target = try target("sql raft workload=bank")
+    let (report, _) = try Shake.test(target, seeds: 0..<1, budget.interrupt)
+    guard case .panel(let panel) = report.figure() else { throw EngineError.cluster("no panel") }
+    #expect(report.totals.deadlockCount > 0)
+    #expect(panel.facts.last == counted(report.totals.deadlockCount, "deadlock"))
+  }
+}
+
+extension ShakeReport {
+  /// The guarantees of the configuration that were violated, or that nothing has tested.
+  var unprovenGuarantees: [ShakeCheck] {
+    checks.filter { $0.isGuaranteed && $0.judgment.evidence == nil }
   }
 }

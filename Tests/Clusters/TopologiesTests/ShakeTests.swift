@@ -23,7 +23,7 @@ import WideColumnFamily
   {
     let target = try ShakeTarget(words(subject), among: families, budget)
     let report = try Shake.test(target, seeds: seeds, budget.interrupt).report
-    #expect(report.breaks.filter(\.isGuaranteed) == [])
+    #expect(report.unprovenGuarantees == [])
     return report
   }
 
@@ -107,8 +107,10 @@ import WideColumnFamily
     ("0 cql", "from 1 to"), ("sql level=one", "no setting"), ("cqk", "no protocol or family"),
     ("cql n=3", "no setting 'n'"), ("kv level=one", "no setting"), ("cql skew=2", "skew= takes"),
     ("cql level=any", "level= takes"), ("cql rf=6", "rf= takes"),
-    ("cql nodes=1 level=two", "Cannot achieve"), ("kv workload=bank", "one workload"),
+    ("cql nodes=1 level=two", "Cannot achieve"), ("kv workload=bank", "no transactions"),
+    ("sql workload=queue", "cannot express"),
     ("kv sharded workload=bank", "no transactions"), ("sql sentinel", "a topology of kv"),
+    ("kv merge=siblings workload=set", "omit workload="),
     ("sql membership=1", "on or off"),
   ])
   func `invalid arguments are rejected`(arguments: String, message: String) {

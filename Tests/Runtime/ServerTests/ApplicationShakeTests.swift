@@ -77,7 +77,9 @@ private final class Application {
       if count <= activeRunCount { try app.retry("SET a 1") }
     }
     #expect(found.verdict == .untested)
-    #expect(try app.shake(replay: "kv set 1 drop") { try app.send("GET a") }.verdict == .untested)
+    for replay in ["kv set 1 drop", ""] {
+      #expect(try app.shake(replay: replay) { try app.send("GET a") }.verdict == .untested)
+    }
   }
 
   @Test(arguments: [3...3, 3...99])

@@ -111,10 +111,14 @@ struct ExperimentTests {
   @Test(arguments: cases) func `a shake acknowledges only what committed`(_ own: Case) throws {
     let family = own.script.family.adding {
       ShakeSupport { _ in
-        var workload = SetWorkload(add: { _ in own.statements }, read: [], values: { _ in [] })
-        (workload.schema, workload.isReadDestructive) = (own.script.setup, true)
-        workload.finalRead = [own.script.reads[0]]
-        return workload
+        var profile = ShakeProfile()
+        profile.adapt = { workload in
+          workload.schema = own.script.setup
+          workload.sessionSetup = []
+          workload.operations = [.write(own.statements)]
+          workload.finalRead = .read([own.script.reads[0]])
+        }
+        return profile
       }
     }
     let schedule =

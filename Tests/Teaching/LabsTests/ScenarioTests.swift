@@ -109,6 +109,8 @@ import Testing
       """
     let report = try judge(text, "seed=212", "schedules=9").report()
     #expect(report.hasPassed && report.untested?.hasPrefix("bursts") == true)
+    let abandoned = try judge(text, "seed=220", "schedules=1").report()
+    #expect(!abandoned.hasPassed && abandoned.summary.hasPrefix("not checked"))
   }
 
   @Test func `a burst is shrunk to the size of the block, and takes one line`() throws {

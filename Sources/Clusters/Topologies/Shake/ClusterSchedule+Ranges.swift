@@ -15,9 +15,9 @@ extension ClusterSchedule {
     }
   }
 
-  mutating func addRangeCommands(on table: String) {
+  mutating func addRangeCommands(on table: String, keys: [Int]) {
     var random = random(stream: 103)
-    for key in TransactionWorkload.keys.dropFirst() {
+    for key in keys.dropFirst() {
       let time = random.chance(1, in: 3) ? 0 : duringBurst(&random)
       steps.append(Step(time: time, command: .split(table, at: "\(key)")))
       guard random.chance(1, in: 3) else { continue }

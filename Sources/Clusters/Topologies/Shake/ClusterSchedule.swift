@@ -94,6 +94,11 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
     return requests
   }
 
+  /// Within a burst, most transactions conflict and abort, so half of them come later.
+  static func transactionDelay(_ random: inout SeededRandom) -> Tick {
+    random.chance(1, in: 2) ? random.below(800 * Ticks.millisecond) : 0
+  }
+
   /// Two requests per client and burst.
   func requests(hasConditionals: Bool) -> [Request] {
     var requests: [Request] = []

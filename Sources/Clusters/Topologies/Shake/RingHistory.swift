@@ -52,8 +52,7 @@ struct RingHistory {
     return (history, kept)
   }
 
-  /// A witness for each guarantee that the history violates.
-  var violations: [Guarantee: Witness] {
+  func judge(_ result: inout TrialResult) {
     var found: [Guarantee: Witness] = [:]
     let (lasting, ends) = registers { !$0.isConditional && ($0.isFinal || !$0.isRead) }
     found[.durability] = lasting.staleRead.map {
@@ -78,42 +77,32 @@ struct RingHistory {
         "for key \(every[$0].key), \(every[$0].result), which no accepted write contained",
         at: every[$0].end?.time)
     }
-    found[.linearizability] = linearizabilityViolation
-    return found
-  }
-
-  /// The operations for a recording.
-  var operations: [Recording.Operation] {
-    entries.map { entry in
-      let (request, response): (String, String) =
-        switch entry.action {
-        case .write(let value): ("write k\(entry.key)=\(value)", "ok")
-        case .read(let found): ("read k\(entry.key)", found.map { "\($0)" } ?? "no value")
-        case .compareAndSet(let from, let to, let hasSwapped):
-          ("CAS k\(entry.key) \(from)→\(to)", hasSwapped == true ? "applied" : "not applied")
-        case nil: ("request for k\(entry.key)", "failed")
-        }
-      let hasSucceeded = entry.action != nil && entry.end != nil
-      return Recording.Operation(
-        client: "via n\(entry.coordinator + 1)", request: request, start: entry.call.time,
-        end: entry.end?.time ?? entry.call.time,
-        response: hasSucceeded || entry.end != nil ? response : "will fail or time out",
-        hasSucceeded: hasSucceeded)
+    let readKeys = Set(ends.filter(\.isRead).map(\.key))
+    let writeCount = ends.count { !$0.isRead && $0.end != nil && readKeys.contains($0.key) }
+    result.judge(.durability, examined: writeCount, found[.durability])
+    for guarantee in [Guarantee.staleness, .monotonicity] {
+      result.judge(guarantee, examined: all.count(where: \.isRead), found[guarantee])
     }
+    result.judge(.validity, examined: every.count(where: \.isRead), found[.validity])
+    judgeConditionals(&result)
   }
 
-  private var linearizabilityViolation: Witness? {
+  private func judgeConditionals(_ result: inout TrialResult) {
     let (history, kept) = registers { $0.isConditional }
-    switch history.isLinearizable {
-    case true?: return nil
-    case nil: return "the checker reached its search limit without finding a valid order"
-    case false?:
-      return history.staleRead.map {
-        Witness(
-          "\(kept[$0.missed].acknowledgment), but \(kept[$0.read].result)",
-          at: kept[$0.missed].end?.time, kept[$0.read].end?.time)
-      } ?? "no order of the \(kept.count) conditional operations explains their results"
+    guard let isLinearizable = history.isLinearizable else {
+      return result.judgments[.linearizability] = TrialResult.undecided
     }
+    var witness: Witness?
+    if !isLinearizable {
+      witness =
+        history.staleRead.map {
+          Witness(
+            "\(kept[$0.missed].acknowledgment), but \(kept[$0.read].result)",
+            at: kept[$0.missed].end?.time, kept[$0.read].end?.time)
+        } ?? "no order of the \(kept.count) conditional operations explains their results"
+    }
+    // The first one only creates the register.
+    result.judge(.linearizability, examined: kept.dropFirst().count { $0.end != nil }, witness)
   }
 }
 

@@ -6,10 +6,9 @@ import Simulation
 /// on to ``Nemesis``.
 package enum Shake {
   /// Settings for completion.
-  package static let words = [
-    "level=one", "skew=2s", "commitlog_sync=periodic", "hints=off", "read_repair=off",
-    "workload=bank", "workload=append", "membership=on",
-  ]
+  package static let words =
+    ["level=one", "skew=2s", "commitlog_sync=periodic", "hints=off", "read_repair=off"]
+    + ShakePlan.names.map { "workload=\($0)" } + ["membership=on", "isolation=serializable"]
 
   /// - Parameter current: the engine in use. If it is a cluster, it is the default subject.
   package static func run(

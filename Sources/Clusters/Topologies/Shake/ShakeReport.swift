@@ -13,6 +13,8 @@ struct ShakeTotals: Equatable, Sendable {
   /// In a cluster with leaders: the requests that got an error, and the acknowledged writes.
   var failedCount = 0
   var acknowledgedCount = 0
+  /// The failed requests that were aborted to break a deadlock.
+  var deadlockCount = 0
   /// The membership changes that the cluster accepted.
   var joinCount = 0
   var leaveCount = 0
@@ -24,6 +26,7 @@ struct ShakeTotals: Equatable, Sendable {
     divergentCount += other.divergentCount
     failedCount += other.failedCount
     acknowledgedCount += other.acknowledgedCount
+    deadlockCount += other.deadlockCount
     joinCount += other.joinCount
     leaveCount += other.leaveCount
   }
@@ -40,17 +43,51 @@ struct ShakeCheck: Equatable, Sendable {
   var firstSeed: UInt64?
   var witness: String?
 
+  let title: String
+  var judgment = Judgment.unchecked(reason: "no schedule has run")
+  /// The number of schedules that gave the checker nothing to examine.
+  var uncheckedCount = 0
+
+  init(_ property: Guarantee, unless reason: String? = nil, title: String? = nil) {
+    (self.property, self.reason) = (property, reason)
+    isGuaranteed = reason == nil
+    self.title = title ?? property.title
+  }
+
+  fileprivate mutating func add(_ own: Judgment, seed: UInt64) {
+    if let anomaly = own.anomalies.first {
+      if count == 0 { (firstSeed, witness) = (seed, anomaly.witness) }
+      count += 1
+    }
+    // An undecided history may hide a violation, so it rules out a pass.
+    if own == TrialResult.undecided || judgment == TrialResult.undecided {
+      judgment = judgment.combined(with: own)
+      if !judgment.isViolated { judgment = TrialResult.undecided }
+    } else if judgment.reason != nil {
+      judgment = own
+    } else if own.reason == nil {
+      judgment = judgment.combined(with: own)
+    }
+    if own.reason != nil { uncheckedCount += 1 }
+  }
+
   fileprivate var row: FigureTable.Row {
-    let (result, role): (String, Figure.Role) =
-      switch (count > 0, isGuaranteed) {
-      case (false, true): ("held", .good)
-      case (false, false): ("no violation found", .plain)
-      case (true, true): ("VIOLATED", .bad)
-      case (true, false): ("violated, as expected", .warning)
-      }
-    return .init(
-      [property.title, isGuaranteed ? "yes" : "no", result, count > 0 ? "\(count)" : ""], role: role
-    )
+    let violation =
+      isGuaranteed ? FigureText("VIOLATED", .bad) : FigureText("violated, as expected", .warning)
+    let result: FigureText =
+      judgment.isViolated
+      ? "\(judgment.mark) \(violation)" : judgment.text(pass: isGuaranteed ? "held" : "not seen")
+    return .init(styled: [FigureText(title), FigureText(isGuaranteed ? "yes" : "no"), result])
+  }
+
+  /// The first violation, or else the schedules that a pass leaves out.
+  fileprivate var note: String? {
+    guard let firstSeed, let witness else {
+      return uncheckedCount > 0 && judgment.evidence != nil
+        ? "\"\(title)\" had nothing to check in \(counted(uncheckedCount, "schedule"))." : nil
+    }
+    return "\(judgment.text(pass: "").plain) in \(counted(count, "schedule")). "
+      + "With seed \(firstSeed), \(witness)."
   }
 }
 
@@ -93,16 +130,14 @@ struct ShakeReport: ViewModel {
       ("a request timed out", trial.totals.timeoutCount),
       (Self.splitOccurrence, trial.splitCount), (Self.schemaOccurrence, trial.schemaChangeCount),
       ("a request failed", trial.totals.failedCount),
+      ("transactions deadlocked", trial.totals.deadlockCount),
       ("replicas differed before repair", trial.totals.divergentCount),
     ] where count > 0 {
       occurrences[name, default: 0] += 1
     }
     for index in checks.indices {
-      guard let witness = trial.violations[checks[index].property]?.text else { continue }
-      if checks[index].count == 0 {
-        (checks[index].firstSeed, checks[index].witness) = (seed, witness)
-      }
-      checks[index].count += 1
+      let own = trial.judgments[checks[index].property]
+      checks[index].add(own ?? .unchecked(reason: "there was no final read"), seed: seed)
     }
     let violated = checks.filter { $0.count > 0 }
     breaks = violated.filter(\.isGuaranteed) + violated.filter { !$0.isGuaranteed }
@@ -111,9 +146,11 @@ struct ShakeReport: ViewModel {
   var claim: Claim? {
     let runs = counted(runCount, "schedule")
     guard let first = breaks.first else {
-      return Claim("the checkers found no violations in \(runs)", .observation)
+      let open = checks.filter { $0.judgment.evidence == nil }.map { "\"\($0.title)\"" }
+      let gap = open.isEmpty ? "" : ", but could not check \(open.inProse)"
+      return Claim("the checkers found no violations in \(runs)\(gap)", .observation)
     }
-    let violation = "\(first.count) of \(runs) violated \"\(first.property.title)\""
+    let violation = "\(first.count) of \(runs) violated \"\(first.title)\""
     return Claim(
       first.reason.map { "\(violation), as expected: \($0)" }
         ?? "\(violation), which this configuration guarantees; this is a bug in Loupe",
@@ -122,15 +159,15 @@ struct ShakeReport: ViewModel {
 
   private var totalsLines: [String] {
     let requests = counted(operationCount, "request")
-    guard checks.contains(where: { $0.property == .convergence }) else {
-      return [
-        "\(requests): \(counted(totals.acknowledgedCount, "write")) acknowledged, "
-          + "\(totals.failedCount) failed, \(totals.unansweredCount) got no response"
-      ]
-    }
+    let line =
+      checks.contains { $0.property == .validity }
+      ? "\(requests): \(totals.unavailableCount) unavailable, \(totals.timeoutCount) timed out, "
+        + "\(totals.unansweredCount) lost their coordinator"
+      : "\(requests): \(counted(totals.acknowledgedCount, "write")) acknowledged, "
+        + "\(totals.failedCount) failed, \(totals.unansweredCount) got no response"
+    guard checks.contains(where: { $0.property == .convergence }) else { return [line] }
     return [
-      "\(requests): \(totals.unavailableCount) unavailable, \(totals.timeoutCount) timed out, "
-        + "\(totals.unansweredCount) lost their coordinator",
+      line,
       "\(counted(totals.divergentCount, "partition")) differed between replicas after healing, "
         + "before repair",
     ]
@@ -150,21 +187,20 @@ struct ShakeReport: ViewModel {
     parts.append(
       .table(
         FigureTable(
-          [.init("check"), .init("guaranteed"), .init("result"), .init("runs", alignsRight: true)],
+          [.init("check"), .init("guaranteed"), .init("result")],
           rows: checks.map(\.row))))
     if let caveat { parts.append(.text(caveat)) }
-    for check in breaks {
-      guard let seed = check.firstSeed, let witness = check.witness else { continue }
-      parts.append(.text("\"\(check.property.title)\", seed \(seed): \(witness)."))
-    }
+    parts += (breaks + checks.filter { $0.count == 0 }).compactMap(\.note).map { .text($0) }
     if let shortest, let witness {
       parts.append(
         .text("In this minimized schedule, \(witness). Save it to run it with \\replay:"))
       parts += shortest.lines.map { .text("  \($0)") }
     }
+    let deadlocks =
+      totals.deadlockCount > 0 ? [counted(totals.deadlockCount, Anomaly.deadlock)] : []
     return .panel(
       Figure.Panel(
         title: isReplay ? "replay" : "shake", subject: "\(subject)",
-        facts: [counted(runCount, "schedule")], body: .stack(parts), claim: claim))
+        facts: [counted(runCount, "schedule")] + deadlocks, body: .stack(parts), claim: claim))
   }
 }

@@ -14,17 +14,9 @@ struct ShakeSubject: Equatable, Sendable, CustomStringConvertible {
 
 /// A topology and a workload that `\shake` tests. It builds a new cluster for each schedule.
 struct ShakeTarget {
-  enum Workload {
-    case set(SetWorkload)
-    case versions(VersionWorkload)
-    case registers(RegisterWorkload)
-    /// The set workload describes the configuration.
-    case transactions(TransactionWorkload, isBank: Bool, SetWorkload)
-  }
-
   let subject: ShakeSubject
   let nodeCount: Int
-  let workload: Workload
+  let plan: ShakePlan
   /// The largest difference between two clocks.
   private let skew: Tick
   private let changesMembers: Bool
@@ -70,7 +62,7 @@ struct ShakeTarget {
     }
     do throws(EngineError) {
       var topology = try Topology(parsing: shared)
-      topology.sharding.spread(column: "n", over: TransactionWorkload.keyStride)
+      support.spread(own["workload"], over: &topology)
       (self.topology, design) = (topology, try topology.design(for: family, among: families))
     } catch {
       var error = error
@@ -85,24 +77,31 @@ struct ShakeTarget {
     let membership = try settings.choice("membership", of: ["on", "off"])
     changesMembers = membership == "on" || hasRanges && membership == nil
     skew = try settings.skew(on: topology)
-    workload = try support.workload(of: family, on: topology, settings)
+    plan = try support.plan(for: family, on: topology, settings)
   }
 
   func schedule(seed: UInt64) -> ClusterSchedule {
     var schedule = ClusterSchedule(subject: subject, seed: seed, nodeCount: nodeCount)
-    switch workload {
-    case .set(let set) where skew == 0 || topology.kind == .spanner, .transactions(_, _, let set):
-      schedule.addLeaderFaults(failoverTime: set.failoverTime)
-    case .versions: schedule.addLeaderFaults(failoverTime: VersionClients.recoveryTime)
-    default: schedule.addRingFaults(skew: skew)
+    var profile: ShakeProfile?
+    var table: (name: String, keys: [Int])?
+    switch plan {
+    case .named(let workload, let own, _):
+      profile = own
+      if workload.model == .bank { table = own.accountTable.map { ($0, Array(Workload.accounts)) } }
+    case .lists(_, let own):
+      profile = own
+      table = (ListWorkload.table, ListWorkload.keys)
+    case .ring, .versions: break
     }
-    if case .transactions(let statements, _, _) = workload, statements.isolation == .perShard {
-      schedule.addCommitCrashes()
+    if topology.kind == .quorum {
+      schedule.addRingFaults(skew: skew)
+    } else {
+      schedule.addLeaderFaults(failoverTime: profile?.failoverTime ?? VersionTrial.recoveryTime)
     }
+    if profile?.isolation == .perShard || topology.kind == .spanner { schedule.addCommitCrashes() }
     if topology.kind == .spanner {
-      schedule.addCommitCrashes()
       schedule.addClockErrors(upTo: skew / 2)
-      if case .transactions = workload { schedule.addRangeCommands(on: TransactionWorkload.table) }
+      if let table { schedule.addRangeCommands(on: table.name, keys: table.keys) }
     }
     // With fewer nodes than replicas, ranges would be unavailable during most faults.
     if changesMembers {
@@ -111,42 +110,42 @@ struct ShakeTarget {
     return schedule
   }
 
-  /// A new cluster in memory with the workload's schema, and its clients.
-  func open(seed: UInt64) throws(EngineError) -> (Trial, any TrialClients) {
+  /// A new cluster in memory with the workload's schema.
+  func open(seed: UInt64) throws(EngineError) -> (Trial, any TrialWorkload) {
     let environment = Environment(
       time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: seed)
     let cluster = Cluster(family, topology, design.settings, environment, runsSchedule: true)
     let trial = Trial(try ClusterEngine(cluster, design.makeModel))
-    (trial.engine.model as? RangeCluster)?.awaitsCommands = false
-    switch workload {
-    case .set(let set): return (trial, try SetClients(trial, set))
-    case .versions(let versions): return (trial, try VersionClients(trial, versions))
-    case .registers(let registers): return (trial, try RingClients(trial, registers))
-    case .transactions(let statements, let isBank, let set):
-      return (trial, try TransactionClients(trial, statements, isBank: isBank, configuration: set))
+    trial.ranges?.awaitsCommands = false
+    switch plan {
+    case .named(let workload, let profile, let ring):
+      return (trial, try NamedTrial(trial, workload, profile, ring: ring))
+    case .ring(let ring): return (trial, try RingTrial(trial, ring))
+    case .lists(let lists, let profile): return (trial, try ListTrial(trial, lists, profile))
+    case .versions(let versions): return (trial, try VersionTrial(trial, versions))
     }
   }
 
   /// A report with the configuration's guarantees under such a schedule, and no runs yet.
   func emptyReport(for schedule: ClusterSchedule, isReplay: Bool) throws(EngineError) -> ShakeReport
   {
-    let (trial, clients) = try open(seed: 0)
+    let (trial, workload) = try open(seed: 0)
     defer { withExtendedLifetime(trial) {} }
-    let (summary, reasons) = try clients.guarantees(under: schedule)
+    let (summary, checks) = try workload.guarantees(under: schedule)
     var report = ShakeReport(
       subject: subject, configuration: summary, isReplay: isReplay,
-      checks: (reasons + [(.responsiveness, nil)]).map {
-        ShakeCheck(property: $0, isGuaranteed: $1 == nil, reason: $1)
-      })
-    if case .set(let set) = workload, set.lossReason == nil { report.caveat = set.caveat }
+      checks: checks + [ShakeCheck(.responsiveness)])
+    if case .named(_, let profile, _) = plan, profile.lossReason == nil {
+      report.caveat = profile.caveat
+    }
     return report
   }
 
   func run(_ schedule: ClusterSchedule, recording: Trial.Script? = nil) throws(EngineError)
     -> TrialResult
   {
-    let (trial, clients) = try open(seed: schedule.seed)
-    return try trial.run(schedule, clients, recording: recording)
+    let (trial, workload) = try open(seed: schedule.seed)
+    return try trial.run(schedule, workload, recording: recording)
   }
 }
 
@@ -166,18 +165,4 @@ extension ClusterSettings {
     }
     return skew
   }
-}
-
-/// The results of one run of a schedule.
-struct TrialResult {
-  var totals = ShakeTotals()
-  var operationCount = 0
-  var eventCount = 0
-  var splitCount = 0
-  var schemaChangeCount = 0
-  /// A witness for each violated guarantee.
-  var violations: [Guarantee: Witness] = [:]
-  var operations: [Recording.Operation] = []
-  /// Empty unless the run was recorded.
-  var frames: [Playback.Frame] = []
 }

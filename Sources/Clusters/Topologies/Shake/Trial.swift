@@ -1,18 +1,18 @@
-import Experiments
 import EngineAPI
+import Experiments
 import Simulation
 
-/// The clients of one workload in a ``Trial``, with their history and its checkers.
-protocol TrialClients: AnyObject {
-  /// The configuration in one line, and for each check the reason why it may fail, if any.
-  func guarantees(under schedule: ClusterSchedule) throws(EngineError)
-    -> (summary: String, reasons: [(Guarantee, String?)])
+/// The configuration in one line, and its checks before the first schedule.
+typealias ShakeGuarantees = (summary: String, checks: [ShakeCheck])
+
+/// The requests of one workload in a ``Trial``, and its checkers.
+protocol TrialWorkload: AnyObject {
+  func guarantees(under schedule: ClusterSchedule) throws(EngineError) -> ShakeGuarantees
   func requests(of schedule: ClusterSchedule) -> [(time: Tick, send: () -> Void)]
   /// Waits until a healed cluster has recovered.
   func awaitRecovery()
-  var operations: [Recording.Operation] { get }
-  /// Reads the final state, and checks the history.
-  func check() throws(EngineError) -> TrialResult
+  /// Reads the final state, and judges the history.
+  func check(_ result: inout TrialResult) throws(EngineError)
 }
 
 /// One run of a schedule on a new cluster: faults and requests, then healing, and then the checks.
@@ -20,20 +20,12 @@ final class Trial {
   /// The results of an earlier run, which a recording of the same schedule shows.
   typealias Script = (operations: [Recording.Operation], witness: Witness?)
 
-  private typealias Client = (client: ExperimentClient, name: String, node: Int?, setup: [String])
-
-  /// The maximum number of attempts after healing, spaced one failover time apart.
-  static let attemptCountMax = 20
-  /// How long after healing a client may still wait. Every system's own timeouts are shorter.
-  private static let responseTimeMax = 300 * Ticks.second
-
   let engine: ClusterEngine
   private var start: Tick = 0
-  private var idle: [Client] = []
-  private var busy: [Client] = []
+  private(set) lazy var clients = TrialClients(self)
   /// The clients' next actions. They run between events, never in the middle of a model's step.
   private var ready: [() -> Void] = []
-  private var sessionCount = 0
+  private var schemaChangeCount = 0
   /// A leave can fail halfway, so the operator repeats it after healing.
   private var failedLeaves: [ClusterSchedule.Step] = []
   private var totals = ShakeTotals()
@@ -44,12 +36,13 @@ final class Trial {
   }
 
   var cluster: Cluster { engine.cluster }
+  var ranges: RangeCluster? { engine.model as? RangeCluster }
   var now: Tick { cluster.network.now - start }
 
-  func run(_ schedule: ClusterSchedule, _ clients: any TrialClients, recording: Script? = nil)
+  func run(_ schedule: ClusterSchedule, _ workload: any TrialWorkload, recording: Script? = nil)
     throws(EngineError) -> TrialResult
   {
-    defer { closeSessions() }
+    defer { clients.close() }
     start = cluster.network.now
     let recorder = recording.map {
       TrialRecorder(self, operations: $0.operations, witness: $0.witness)
@@ -62,7 +55,7 @@ final class Trial {
         try apply(steps.removeFirst())
       }
     }
-    for request in clients.requests(of: schedule).sorted(by: { $0.time < $1.time }) {
+    for request in workload.requests(of: schedule).sorted(by: { $0.time < $1.time }) {
       try applySteps(until: request.time)
       run(for: request.time - now)
       request.send()
@@ -70,18 +63,17 @@ final class Trial {
     try applySteps(until: .max)
     run(for: 100 * Ticks.millisecond)
     try heal()
-    clients.awaitRecovery()
+    workload.awaitRecovery()
     if !failedLeaves.isEmpty {
       for step in failedLeaves { try apply(step) }
-      clients.awaitRecovery()
+      workload.awaitRecovery()
     }
-    run(for: Self.responseTimeMax) { busy.isEmpty }
-    let waiting: Witness? = busy.first.map {
-      "\($0.name) never got a response to `\($0.client.operation.text)`"
-    }
-    closeSessions()
-    var result = try clients.check()
-    result.violations[.responsiveness] = waiting
+    let waiting = clients.awaitResponses()
+    var result = TrialResult(totals: clients.totals, operationCount: clients.requestCount)
+    result.judge(.responsiveness, examined: clients.requestCount, waiting)
+    result.splitCount = ranges?.splitCount ?? 0
+    result.schemaChangeCount = schemaChangeCount
+    try workload.check(&result)
     result.frames = recorder?.finish() ?? []
     result.operations = clients.operations
     result.eventCount = cluster.network.eventCount
@@ -129,6 +121,11 @@ final class Trial {
 
   // MARK: - Clients
 
+  /// Runs a client's next action when the current event has ended.
+  func afterEvent(_ action: @escaping () -> Void) { ready.append(action) }
+
+  func dropActions() { ready = [] }
+
   /// Schedules a client's next action.
   func after(_ delay: Tick, _ action: @escaping () -> Void) {
     cluster.network.after(delay, on: nil) { [weak self] in self?.ready.append(action) }
@@ -141,73 +138,26 @@ final class Trial {
     for statement in statements { _ = try session.execute(statement) }
   }
 
-  /// Runs statements one after the other. After an error, the client closes its connection.
-  /// - Parameters:
-  ///   - setup: runs first in a new session.
-  ///   - take: reads a statement's result, and is told whether that was the last one.
-  func send(
-    _ statements: [String], to node: Int?, setup: [String],
-    take: @escaping (Outcome, _ isLast: Bool) throws(EngineError) -> Void,
-    fail: @escaping (EngineError) -> Void
-  ) {
-    let reused = idle.lastIndex { $0.node == node && $0.setup == setup }
-    let own: Client
-    do throws(EngineError) {
-      own = if let reused { idle.remove(at: reused) } else { try connect(to: node, setup: setup) }
-    } catch { return fail(error) }
-    func proceed(_ remaining: ArraySlice<String>) {
-      guard let text = remaining.first else { return idle.append(own) }
-      busy.append(own)
-      own.client.submit(Array(text.utf8)) { [self] result in
-        // The last statement decides. An earlier one, such as a refresh, may report an error.
-        var failure = remaining.count == 1 ? result.failure : result.thrownError
-        if remaining.count == 1 { failure = failure ?? own.client.uncommittedFailure }
-        if failure == nil, remaining.count <= statements.count, let outcome = result.makeOutcome?()
-        {
-          do throws(EngineError) { try take(outcome, remaining.count == 1) } catch {
-            failure = error
-          }
-        }
-        ready.append { [self] in
-          busy.removeAll { $0.client === own.client }
-          guard let failure else { return proceed(remaining.dropFirst()) }
-          fail(failure)
-          own.client.close()
-        }
-      }
+  /// The requests that change the schema. Faults and conflicts may abort them, like any transaction.
+  func requests(changing profile: ShakeProfile, in schedule: ClusterSchedule)
+    -> [(time: Tick, send: () -> Void)]
+  {
+    var random = schedule.random(stream: 104)
+    return profile.schemaChanges.map { statement in
+      var request = TrialClients.Request(
+        "change the schema", [statement], isWrite: false, to: random.below(schedule.nodeCount),
+        setup: profile.sessionSetup)
+      request.take = { [self] _, _ in schemaChangeCount += 1 }
+      return (schedule.duringBurst(&random), { [self, request] in clients.send(request) })
     }
-    proceed(((reused == nil ? setup : []) + statements)[...])
   }
 
-  private func connect(to node: Int?, setup: [String]) throws(EngineError) -> Client {
-    sessionCount += 1
-    let session = try ClusterSession(ClientIdentity("c\(sessionCount)", node: node), of: engine)
-    let client = ExperimentClient(
-      SessionConnection(session), cluster.family.outcomeSupport, reading: .deferred)
-    return (client, session.name, node, setup)
-  }
-
-  /// Waits for the requests in flight, and then disconnects all clients.
-  func awaitResponses() {
-    run(for: Self.responseTimeMax) { busy.isEmpty }
-    closeSessions()
-  }
-
-  /// Repeats a request in a healed cluster until it succeeds.
-  func retry(every pause: Tick, _ request: () -> Void, until hasSucceeded: () -> Bool) -> Bool {
-    for _ in 0..<Self.attemptCountMax {
-      request()
-      awaitResponses()
-      if hasSucceeded() { return true }
-      run(for: pause)
+  /// Why the clocks of a schedule void the guarantees of replicated ranges. A new leader with such a
+  /// clock can commit below a snapshot that its predecessor has served.
+  func clockReason(under schedule: ClusterSchedule) -> String? {
+    guard let settings = ranges?.settings, schedule.exceedsClockError(settings.epsilon) else {
+      return nil
     }
-    return false
-  }
-
-  private func closeSessions() {
-    for own in busy + idle { own.client.close() }
-    busy = []
-    idle = []
-    ready = []
+    return settings.staleReason(exceedsEpsilon: true)
   }
 }

@@ -147,9 +147,12 @@ extension MetaCommand {
           + "affected. KIND and SETTING are those of \\topology. SETTING can also be a client's "
           + "setting, such as w=1 (doc) or acks=1 (stream). If you omit both FAMILY and PROTOCOL, "
           + "\\shake tests the current cluster's topology and settings.",
-        "workload=bank runs transfers between accounts, and workload=append checks the isolation "
-          + "level; both need the transactions of sql, doc, kv or cypher. membership=on also adds "
-          + "and removes nodes. Every run checks that each client gets a response.",
+        "workload= takes set (the default), register, counter, counter-rmw, bank or queue, which "
+          + "are the workloads of \\load, or append, which checks the isolation level. bank and "
+          + "append need the transactions of sql, doc, kv or cypher. membership=on also adds and "
+          + "removes nodes. Every run checks that each client gets a response.",
+        "A check mark says how many operations were checked. A guarantee for which there was "
+          + "nothing to check, as when no read succeeded, gets a question mark.",
         "For cql and kv without a KIND, the cluster is a token ring. You "
           + "can then also set skew=DURATION, the maximum clock skew between nodes. cql also "
           + "takes level= and rf=, and defaults to nodes=5 rf=3 level=quorum "
@@ -168,6 +171,7 @@ extension MetaCommand {
       examples: [
         .init("\\shake doc w=1", "finds acknowledged writes that a failover rolled back"),
         .init("\\shake sql sharded workload=bank", "finds reads that see half of a transfer"),
+        .init("\\shake kv workload=counter", "finds increments that replace each other"),
         .init("\\shake cql", "checks QUORUM and lightweight transactions"),
         .init("\\shake cql level=one", "finds stale reads"),
         .init("\\shake cql skew=2s", "finds writes lost to clock skew"),

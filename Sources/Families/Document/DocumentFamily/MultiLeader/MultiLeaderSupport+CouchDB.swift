@@ -12,7 +12,7 @@ extension MultiLeaderSupport {
       write: { key, value in
         value.map { "db.numbers.replaceOne({_id: \(key)}, {n: \($0)}, {upsert: true})" }
           ?? "db.numbers.deleteOne({_id: \(key)})"
-      }, read: { "db.numbers.find({_id: \($0)})" }, values: SetWorkload.numbers)
+      }, read: { "db.numbers.find({_id: \($0)})" }, format: .field("n"))
     return MultiLeaderSupport(cluster: cluster, workload: workload)
   }
 }

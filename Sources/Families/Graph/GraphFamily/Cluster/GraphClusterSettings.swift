@@ -82,21 +82,3 @@ extension ClusterSupport {
     return support
   }
 }
-
-extension ShakeSupport {
-  static var neo4j: ShakeSupport {
-    var support = ShakeSupport { (words) throws(EngineError) in
-      let settings = try GraphClusterSettings(words)
-      var workload = SetWorkload(
-        summary: GraphClusterSettings.summary(settings.primaryCount, settings.secondaryCount),
-        failoverTime: settings.electionTimeout.upperBound,
-        add: { ["CREATE (:Item {number: \($0)});"] }, read: ["MATCH (i:Item) RETURN i.number;"],
-        values: { (outcome) throws(EngineError) in try outcome.numbers() })
-      workload.staleReason = "any server answers reads, and a bookmark covers only its own session"
-      workload.isReadableOnEveryNode = true
-      return workload
-    }
-    support.transactions = { _ in .neo4j }
-    return support
-  }
-}

@@ -25,36 +25,3 @@ extension ClusterSupport {
     return support
   }
 }
-
-extension ShakeSupport {
-  static var rabbitMQ: ShakeSupport {
-    var support = ShakeSupport(set: workload)
-    support.settingNames = ["type"]
-    return support
-  }
-
-  /// Clients publish persistent messages to a durable queue, and wait for publisher confirms.
-  private static func workload(_ settings: ClusterSettings) throws(EngineError) -> SetWorkload {
-    let type = try settings.choice("type", of: ["classic", "quorum"]) ?? "classic"
-    let nodeCount = try settings.nodeCount()
-    let handling = try RabbitCluster.pausesMinority(settings) ? ", pause_minority" : ""
-    var workload = SetWorkload(
-      summary:
-        "\(counted(nodeCount, "node")), a durable \(type) queue, publisher confirms\(handling)",
-      failoverTime: (try settings.failoverDelay() ?? 5 * Ticks.second) * 6 / 5,
-      add: { ["confirm.select", "basic.publish \($0) routing_key=numbers persistent"] },
-      read: ["rabbitmqadmin get queue=numbers count=1000000"],
-      values: { outcome in
-        guard case .records(let records) = outcome else { return [] }
-        return records.compactMap { Int($0.text("body")) }
-      })
-    workload.schema = ["queue.declare numbers durable x-queue-type=\(type)"]
-    workload.isReadDestructive = true
-    if type == "classic", nodeCount > 1 {
-      workload.lossReason =
-        "while a classic queue's node is down, other nodes treat its messages as unroutable: "
-        + "they confirm and drop them"
-    }
-    return workload
-  }
-}

@@ -55,39 +55,3 @@ extension ClusterSupport {
     return support
   }
 }
-
-extension ShakeSupport {
-  static var postgres: ShakeSupport {
-    var support = ShakeSupport(set: SetWorkload.postgres)
-    support.transactions = { .postgres(isBank: $0["workload"] == "bank") }
-    // The workload's clients never promote a standby, so only automatic failover tests one.
-    (support.settingNames, support.defaults) = (["synchronous_commit"], ["failover=auto"])
-    return support
-  }
-}
-
-extension SetWorkload {
-  fileprivate static func postgres(_ settings: ClusterSettings) throws(EngineError) -> SetWorkload {
-    let options = try StreamingOptions(settings)
-    let level = try settings.choice(
-      "synchronous_commit", of: ["off", "local", "remote_write", "on", "remote_apply"])
-    var workload = SetWorkload(
-      summary: "\(counted(options.nodeCount, "node")), \(options.summary)"
-        + (level.map { ", synchronous_commit=\($0)" } ?? ""),
-      failoverTime: (options.leaseTime ?? 0) + 3 * Ticks.second,
-      add: { ["INSERT INTO items VALUES (\($0));"] }, read: ["SELECT n FROM items;"],
-      values: { (outcome) throws(EngineError) in try outcome.numbers() })
-    workload.schema = ["CREATE TABLE items (n integer);"]
-    workload.sessionSetup = level.map { ["SET synchronous_commit = \($0);"] } ?? []
-    workload.isReadableOnEveryNode = true
-    workload.staleReason = "a standby serves reads before it has replayed the latest WAL"
-    if level == "off" {
-      workload.lossReason = "a commit is acknowledged before its WAL is flushed"
-    } else if options.leaseTime != nil, options.nodeCount > 1,
-      options.mode == .asynchronous || level == "local" || level == "remote_write"
-    {
-      workload.lossReason = "a failover can promote a standby that lacks the latest commits"
-    }
-    return workload
-  }
-}

@@ -86,33 +86,3 @@ extension ClusterSupport {
     return support
   }
 }
-
-extension SetWorkload {
-  /// SADD, followed by WAIT if `wait=` is set. An addition counts as acknowledged only if WAIT
-  /// returns at least that number.
-  init(redis settings: ClusterSettings) throws(EngineError) {
-    let options = try RedisOptions(settings)
-    let replicaCount = options.nodeCount / (options.shardCount ?? 1) - 1
-    let count = try settings.number("wait", in: 0...replicaCount) ?? 0
-    let waiting = count == 0 ? [] : ["WAIT \(count) 1000"]
-    let timeout = options.shardCount == nil ? options.downAfter : options.nodeTimeout * 3 / 2
-    self.init(
-      summary: "\(counted(options.nodeCount, "node")), \(options.summary)"
-        + (count == 0 ? "" : ", WAIT \(count)"),
-      failoverTime: timeout + 3 * Ticks.second, add: { ["SADD numbers \($0)"] + waiting },
-      read: ["SMEMBERS numbers"],
-      values: { (outcome) throws(EngineError) in
-        guard case .reply(let reply) = outcome else { throw .cluster("SMEMBERS returned no set") }
-        return reply.elements.compactMap { $0.stringValue.flatMap { Int($0) } }
-      })
-    isAcknowledged = { outcome in
-      guard case .reply(.integer(let number)) = outcome else { return false }
-      return number >= count
-    }
-    lossReason =
-      count == 0 && options.mode == .asynchronous
-      ? "Redis acknowledges a write before any replica has it"
-      : "WAIT neither syncs the append-only file nor decides which node is the next primary"
-    staleReason = "replicas and replaced primaries serve reads from their own data"
-  }
-}

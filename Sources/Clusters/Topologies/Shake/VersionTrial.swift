@@ -16,12 +16,12 @@ package struct VersionWorkload: Sendable {
   /// A nil value deletes the key.
   let write: @Sendable (_ key: Int, _ value: Int?) -> String
   let read: @Sendable (_ key: Int) -> String
-  let values: @Sendable (Outcome) throws(EngineError) -> [Int]
+  let format: NumberFormat
 
   package init(
     write: @escaping @Sendable (Int, Int?) -> String, read: @escaping @Sendable (Int) -> String,
-    values: @escaping @Sendable (Outcome) throws(EngineError) -> [Int]
-  ) { (self.write, self.read, self.values) = (write, read, values) }
+    format: NumberFormat
+  ) { (self.write, self.read, self.format) = (write, read, format) }
 }
 
 /// The writes of a ``VersionWorkload``, and the checkers for them. A version counts as overwritten
@@ -58,8 +58,8 @@ struct VersionHistory {
   }
 }
 
-/// The clients of a ``VersionWorkload``. After healing, they read every key on every node.
-final class VersionClients: TrialClients {
+/// Runs a ``VersionWorkload`` in a ``Trial``. After healing, clients read every key on every node.
+final class VersionTrial: TrialWorkload {
   /// How long replication needs to resume. Faults can last several times as long.
   static let recoveryTime = 2 * Ticks.second
   private static let keyCount = 10
@@ -69,8 +69,6 @@ final class VersionClients: TrialClients {
   private let workload: VersionWorkload
   private var history = VersionHistory()
   private var keysOfWrites: [[UInt8]: Int] = [:]
-  private var totals = ShakeTotals()
-  private(set) var operations: [Recording.Operation] = []
 
   init(_ trial: Trial, _ workload: VersionWorkload) throws(EngineError) {
     guard let model = trial.engine.model as? any MultiLeader else {
@@ -83,13 +81,13 @@ final class VersionClients: TrialClients {
     }
   }
 
-  func guarantees(under schedule: ClusterSchedule)
-    -> (summary: String, reasons: [(Guarantee, String?)])
-  {
+  func guarantees(under schedule: ClusterSchedule) -> ShakeGuarantees {
     let kept: [Guarantee] = [.retention, .resolution, .uniqueness, .agreement, .recovery]
     return (
       "\(counted(schedule.nodeCount, "leader")), writes and deletes on \(Self.keyCount) keys",
-      kept.map { ($0, nil) } + [(.conflictFreedom, "a leader does not wait for the others")]
+      kept.map { ShakeCheck($0) } + [
+        ShakeCheck(.conflictFreedom, unless: "a leader does not wait for the others")
+      ]
     )
   }
 
@@ -105,50 +103,53 @@ final class VersionClients: TrialClients {
   }
 
   private func write(_ key: Int, _ value: Int?, at node: Int?) {
-    let (text, index, start) = (workload.write(key, value), operations.count, trial.now)
-    func operation(hasSucceeded: Bool) -> Recording.Operation {
-      Recording.Operation(
-        client: node.map { "via n\($0 + 1)" } ?? "routed",
-        request: value.map { "set \(key) to \($0)" } ?? "delete \(key)", start: start,
-        end: trial.now, response: hasSucceeded ? "ok" : "will fail", hasSucceeded: hasSucceeded)
-    }
-    operations.append(operation(hasSucceeded: false))
+    let text = workload.write(key, value)
     keysOfWrites[Array(text.utf8)] = key
     if let value { history.keys[value] = key }
-    trial.send([text], to: node, setup: []) { [self] _, _ in
-      operations[index] = operation(hasSucceeded: true)
-      totals.acknowledgedCount += 1
-      if let value { history.acknowledged.insert(value) }
-    } fail: { [self] _ in
-      totals.failedCount += 1
-    }
+    var request = TrialClients.Request(
+      value.map { "set \(key) to \($0)" } ?? "delete \(key)", [text], isWrite: true, to: node,
+      setup: [])
+    request.take = { [self] _, _ in if let value { history.acknowledged.insert(value) } }
+    trial.clients.send(request)
   }
 
   func awaitRecovery() { trial.run(for: 2 * Self.recoveryTime + 2 * trial.cluster.regionAllowance) }
 
-  func check() -> TrialResult {
-    var result = TrialResult(totals: totals, operationCount: operations.count)
-    result.totals.unansweredCount = operations.count - totals.acknowledgedCount - totals.failedCount
-    write(Self.keyCount, 0, at: nil)
-    trial.awaitResponses()
-    if !history.acknowledged.contains(0) { result.violations[.recovery] = "the last write failed" }
+  func check(_ result: inout TrialResult) {
+    var found: [Guarantee: Witness] = [:]
+    if !trial.clients.succeeds({ write(Self.keyCount, 0, at: nil) }) {
+      found[.recovery] = "the last write failed"
+    }
     awaitRecovery()
     let nodes = trial.cluster.present
+    var readCount = 0
     for key in 0...Self.keyCount {
       let versions = nodes.map { (node: $0.name, values: model.versions(of: key, on: $0.id)) }
-      result.violations.merge(history.violations(of: key, in: versions)) { first, _ in first }
+      found.merge(history.violations(of: key, in: versions)) { first, _ in first }
       for (node, own) in zip(nodes, versions) {
-        trial.send([workload.read(key)], to: node.id, setup: []) {
-          [workload] (outcome, _) throws(EngineError) in
-          guard try workload.values(outcome) != Array(own.values.prefix(1)) else { return }
-          result.violations[.agreement] = "a read of key \(key) on \(node.name) missed the winner"
-        } fail: {
-          result.violations[.recovery] = "a read on \(node.name) failed: \($0.message)"
+        var request = TrialClients.Request(
+          "read \(key)", [workload.read(key)], isWrite: false, to: node.id, setup: [])
+        request.take = { [workload] response, _ in
+          var numbers = ReadNumbers()
+          numbers.add(response.value, in: workload.format)
+          readCount += 1
+          guard numbers.values != Array(own.values.prefix(1)) else { return }
+          found[.agreement] = "a read of key \(key) on \(node.name) missed the winner"
         }
+        request.fail = { error, _ in
+          found[.recovery] = "a read on \(node.name) failed: \(error.message)"
+        }
+        trial.clients.send(request)
       }
       trial.run(for: Ticks.millisecond)
     }
-    trial.awaitResponses()
-    return result
+    if let waiting = trial.clients.awaitResponses() { found[.recovery] = waiting }
+    let keptCount = history.acknowledged.subtracting(history.overwritten).count
+    result.judge(.retention, examined: keptCount, found[.retention])
+    result.judge(.resolution, examined: history.overwritten.count, found[.resolution])
+    result.judge(.recovery, examined: 1 + readCount, found[.recovery])
+    for guarantee in [Guarantee.uniqueness, .agreement, .conflictFreedom] {
+      result.judge(guarantee, examined: readCount, found[guarantee])
+    }
   }
 }
