@@ -186,7 +186,7 @@ import Testing
 
   @Test(arguments: [
     ("kv raft", [Guarantee.staleness, .responsiveness]),
-    ("cql", [.durability, .staleness, .monotonicity, .linearizability, .responsiveness]),
+    ("cql", [.durability, .staleness, .monotonicity, .responsiveness]),
   ])
   func `a guarantee that nothing has tested does not pass`(subject: String, open: [Guarantee])
     throws

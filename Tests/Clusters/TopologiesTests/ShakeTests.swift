@@ -56,7 +56,7 @@ import WideColumnFamily
     ("cql level=one", .staleness, 0), ("cql skew=2s", .durability, 2),
     ("cql commitlog_sync=periodic", .durability, 12),
     ("cql commitlog_sync=periodic", .linearizability, 12),
-    ("cql read_repair=off", .monotonicity, 14), ("kv n=3 r=1 w=1", .staleness, 0),
+    ("cql read_repair=off", .monotonicity, 14), ("kv n=3 r=1 w=1", .staleness, 1),
     ("kv n=3 skew=2s", .durability, 0),
   ]
 

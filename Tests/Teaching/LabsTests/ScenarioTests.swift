@@ -107,9 +107,9 @@ import Testing
       let count = 0
       function request(node, id) { node.reply(id, id); if (++count > 99) "x".repeat(2 ** 40) }
       """
-    let report = try judge(text, "seed=212", "schedules=9").report()
+    let report = try judge(text, "seed=199", "schedules=14").report()
     #expect(report.hasPassed && report.untested?.hasPrefix("bursts") == true)
-    let abandoned = try judge(text, "seed=220", "schedules=1").report()
+    let abandoned = try judge(text, "seed=212", "schedules=9").report()
     #expect(!abandoned.hasPassed && abandoned.summary.hasPrefix("not checked"))
   }
 

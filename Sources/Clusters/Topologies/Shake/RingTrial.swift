@@ -3,8 +3,8 @@ import EngineAPI
 import Experiments
 import Simulation
 
-/// Runs a ring's registers in a ``Trial``, with compare-and-set on one more key. After healing, hint
-/// delivery and repair, a client reads every key.
+/// Runs a ring's registers in a ``Trial``, with compare-and-set on one more key. After healing,
+/// hint delivery and repair, a client reads every key.
 final class RingTrial: TrialWorkload {
   private unowned let trial: Trial
   private let recovery: RingRecovery

@@ -138,7 +138,7 @@ final class Trial {
     for statement in statements { _ = try session.execute(statement) }
   }
 
-  /// The requests that change the schema. Faults and conflicts may abort them, like any transaction.
+  /// The requests that change the schema. Faults and conflicts may abort them.
   func requests(changing profile: ShakeProfile, in schedule: ClusterSchedule)
     -> [(time: Tick, send: () -> Void)]
   {
@@ -152,8 +152,8 @@ final class Trial {
     }
   }
 
-  /// Why the clocks of a schedule void the guarantees of replicated ranges. A new leader with such a
-  /// clock can commit below a snapshot that its predecessor has served.
+  /// Why the clocks of a schedule void the guarantees of replicated ranges. A new leader with such
+  /// a clock can commit below a snapshot that its predecessor has served.
   func clockReason(under schedule: ClusterSchedule) -> String? {
     guard let settings = ranges?.settings, schedule.exceedsClockError(settings.epsilon) else {
       return nil
