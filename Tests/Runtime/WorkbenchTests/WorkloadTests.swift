@@ -66,6 +66,14 @@ struct WorkloadTests {
       ["doc", "db.c.insertOne({_id: 1, v: 0})", #"\topology multileader"#],
       "db.c.updateOne({_id: 1}, {$inc: {v: 1}})", [split], "lost update"
     ),
+    (
+      ["cypher", "CREATE (:C {v: 0});", #"\topology cluster regions=a,b,c rtt=60ms"#],
+      #"MATCH (c) RETURN c.v AS v \gset; MATCH (c) SET c.v = :v + 1;"#, [], "lost update"
+    ),
+    (
+      ["cypher", "CREATE (:C {v: 0});", #"\topology cluster regions=a,b,c rtt=60ms"#],
+      #"MATCH (c) RETURN c.v AS v \gset; MATCH (c {v: :v}) SET c.v = :v + 1;"#, [], "?"
+    ),
     (["stream", "topic create t"], "produce t a", [], "✓"),
     (["queue", "queue.declare q durable"], "publish nowhere a", [], "?"),
     (["queue", "queue.declare q durable x-max-length=9"], "publish q a", [], "?"),
@@ -83,7 +91,7 @@ struct WorkloadTests {
   func `a verdict is the one that theory gives`(index: Int) throws {
     let (setup, load, faults, expected) = Self.table[index]
     for line in setup + [#"\load 20/s \#(load)"#, #"\advance 200ms"#] + faults { run(line, "") }
-    run(#"\advance 1s"#, "")
+    run(#"\advance 1s"#, #"\load off"#, #"\advance 500ms"#, "")
     #expect(try marks() == expected, "\(setup) \(load): \(run(#"\view load"#))")
   }
 
