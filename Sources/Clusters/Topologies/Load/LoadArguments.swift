@@ -15,7 +15,9 @@ package struct LoadArguments {
     "keys=", "skew=uniform", "skew=zipf", "clients=", "arrivals=even", "arrivals=random",
     "timeout=", "retries=", "backoff=", "reads=leader", "reads=replicas", "total=",
   ]
-  package static let workloadWords = ["register", "counter", "rmw", "bank", "set", "queue"]
+  package static let workloadWords = Workload.Name.allCases.compactMap {
+    $0.rawValue.split(separator: " ").last.map(String.init)
+  }
 
   private var rest: Substring
   private var definition = LoadDefinition()

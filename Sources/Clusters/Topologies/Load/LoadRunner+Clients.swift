@@ -262,11 +262,8 @@ extension LoadRunner {
     if state.checks.entries[history].history.findings.staleReads > staleCount {
       state.statistics.addStaleRead()
     }
-    // Several leaders share no log, so their requests have no receipts.
-    let hasWrites =
-      request.receipt.hasWrites || clusterEngine?.cluster.topology.kind == .multileader
     state.checks.custom?.acknowledged.append(
-      .init(hasWrites: hasWrites, results: request.results))
+      .init(hasWrites: request.receipt.hasWrites, results: request.results))
     let interval = state.statistics.currentInterval
     request.receipt.interval = interval
     didAcknowledge?(attempt.number)

@@ -68,8 +68,8 @@ package final class SampleTracker {
     }
   }
 
-  /// The workload of the first sample that `\sample` has added and the current family still holds. Names
-  /// are not enough, because the user's own data can have the same ones.
+  /// The workload of the first sample that `\sample` has added and the current family still holds.
+  /// Names are not enough, because the user's own data can have the same ones.
   package func load() -> Workload? {
     let added = engines.currentHost?.addedSamples ?? []
     let loads = engines.current.family?.support(ActivitySupport.self)?.sampleLoads ?? []

@@ -49,7 +49,10 @@ final class FinalRead {
       checks.unreadReason = "a long load needs \\load off first"
     } else if let custom = checks.custom, checks.entries.count == 1 {
       checks.unreadReason = CustomRequests.reason
-      if let replay = SerialReplay(custom, in: workbench),
+      // Two replays would hold up every view of a running load, whereas messages need only one.
+      let isDue =
+        target == .original || view.sendsMessages || workbench.loads.runner?.sendingCount == 0
+      if isDue, let replay = SerialReplay(custom, in: workbench),
         let read = try? FinalRead(after: workbench, on: target)
       {
         checks.replayed = replay.count(in: read)

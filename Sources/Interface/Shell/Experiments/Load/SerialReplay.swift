@@ -54,7 +54,8 @@ struct SerialReplay {
   init?(_ requests: CustomRequests, in workbench: Workbench) {
     let index = workbench.current.familyIndex
     guard let host = try? workbench.engines.host(index),
-      requests.acknowledged.contains(where: \.hasWrites) || host.family.sendsMessages,
+      host.family.sendsMessages
+        || requests.acknowledged.contains(where: { $0.hasWrites || !$0.results.isEmpty }),
       let count = host.stepCount(withoutWritesFrom: requests.definition.step),
       let copy = try? workbench.copied(), case let end = copy.familyMilliseconds,
       (try? copy.time.rewind(index, stepCount: count)) != nil
@@ -79,7 +80,10 @@ struct SerialReplay {
         .map { ($0 &- start).dividedReportingOverflow(by: total.step).partialValue }.max()
     }
     guard let applied else { return nil }
-    let due = requests.acknowledged.count { hasTakenEffect($0, among: forward.results) }
+    let hasReceipts = requests.acknowledged.contains(where: \.hasWrites)
+    let due = requests.acknowledged.count {
+      hasTakenEffect($0, among: forward.results, hasReceipts: hasReceipts)
+    }
     var count = FinalCount(isExact: due == requests.sent.count && applied >= 0)
     count.checkedCount = due
     count.isOfSums = true
@@ -99,17 +103,18 @@ struct SerialReplay {
     return count.missingCount > 0 ? count : nil
   }
 
-  private func hasTakenEffect(_ success: CustomRequests.Success, among serial: Set<RecordedValue>)
-    -> Bool
-  {
+  /// - Parameter hasReceipts: false on a topology whose ledger does not follow these writes.
+  private func hasTakenEffect(
+    _ success: CustomRequests.Success, among serial: Set<RecordedValue>, hasReceipts: Bool
+  ) -> Bool {
     // A broker confirms a message that it drops, and doc skips a write of an equal value.
     let fields = family.raceSupport.matchCountFields
     let matches = success.results.flatMap { result in
       zip(result.scalars, result.scalars.dropFirst()).filter { fields.contains($0.0) }.map(\.1)
     }
     guard matches.isEmpty else { return !matches.contains("0") }
-    return (success.hasWrites || family.sendsMessages)
-      && success.results.allSatisfy(serial.contains)
+    let mayHaveWritten = hasReceipts ? success.hasWrites : !success.results.isEmpty
+    return (mayHaveWritten || family.sendsMessages) && success.results.allSatisfy(serial.contains)
   }
 
   /// - Returns: nil if a statement fails, or no total changes evenly.
