@@ -155,10 +155,10 @@ enum RaceEvidenceCases {
     sql/* WITH s AS (SELECT k FROM t ORDER BY k = % FOR UPDATE) UPDATE t SET n = :n + % FROM s;
 
     0 deadlocks, because Loupe runs one cypher writer at a time
-    cypher CREATE (:T {k: 1}), (:T {k: 2});
+    cypher CREATE (:T {k: 1, a: 0, b: 0}), (:T {k: 2, a: 0, b: 0});
     \race
-    cypher/* MATCH (t:T {k: %}) SET t.a% = 1;
-    cypher/* MATCH (t:T) WHERE t.k <> % SET t.b% = 1;
+    cypher/* MATCH (t:T {k: %}) SET t.a = 1;
+    cypher/* MATCH (t:T) WHERE t.k <> % SET t.b = 1;
 
     0 it scans and locks all of it
     \#(table)
