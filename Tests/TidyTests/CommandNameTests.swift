@@ -8,8 +8,6 @@ import Testing
     "StatementLog.swift": 3,
     // The modules below the shell have no commands, and see only their text.
     "PasswordText.swift": 3, "Proof.swift": 1, "ServerSession+PromptSupport.swift": 1,
-    // A step of the undo journal keeps only the name of its command.
-    "TimelineStep.swift": 2,
   ]
 
   private static let names: Set<String> = {

@@ -32,7 +32,47 @@ import Testing
   static let rollback =
     "\\compare w:1 vs w:majority / \\partition n1 / db.t.insertOne({_id: 1}) / \\advance 30s"
 
+  static let merges =
+    "\\compare \"quorum r=1 w=1\" vs \"quorum r=1 w=1 merge=crdt\" / \\partition n1 / "
+  static let unconfirmed =
+    "\\compare \"replicaset w:majority\" vs \"replicaset w:majority readConcern:majority\" / "
+    + "db.t.insertOne({_id: 1}) / \\partition n1 / "
+    + "doc/A@n1 db.t.insertOne({_id: 2}, {writeConcern: {w: 'majority', wtimeout: 100}}) / "
+    + "doc/B@n1 db.t.find() / \\advance 15s / db.t.insertOne({_id: 3})"
+
   static let cases: [Case] = [
+    Case(
+      "a read of a write that is rolled back", "doc", unconfirmed + " / db.t.find()", "dirty read",
+      "yes"),
+    Case("the same, found by the final read", "doc", unconfirmed, "dirty read", "yes"),
+    Case(
+      "a merge that drops a write which nothing reads", "kv",
+      merges + "kv@n1 SADD s a / kv@n2 SADD s b", "lost write", "yes"),
+    Case(
+      "a stale read after a crash", "cql",
+      "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}; "
+        + "/ CREATE TABLE k.t (a int PRIMARY KEY); / \\compare \"cluster hints=off commitlog_sync=batch; ONE\" "
+        + "vs \"cluster hints=off commitlog_sync=batch; QUORUM\" / \\partition n3 / "
+        + "INSERT INTO k.t (a) VALUES (1); / \\heal / \\crash / cql@n3 SELECT a FROM k.t WHERE a = 1; / "
+        + "SELECT a FROM k.t USING CONSISTENCY ALL;",
+      "stale read", "yes"),
+    Case(
+      "a search before the refresh", "search",
+      "PUT /t / \\compare default vs 'PUT /t/_settings {\"refresh_interval\": \"30s\"}' / "
+        + "PUT /t/_doc/1 {} / \\advance 2s / GET /t/_count", "yes", "stale read"),
+    Case(
+      "commands that only a cluster has", "doc",
+      "\\compare \"cluster shards=2; sh.shardCollection('test.t', {_id: 1})\" vs \"cluster shards=2\" / "
+        + "sh.shardCollection('test.u', {_id: 1}) / db.t.insertOne({_id: 1}) / db.t.find()", "yes",
+      "yes"),
+    Case(
+      "a temporary table that a failover drops", "sql",
+      clusters + "CREATE TEMP TABLE s AS SELECT 1 AS n; / \\stop n1 / \\advance 15s / SELECT 1; / "
+        + "SELECT n FROM s;", "yes", "yes"),
+    Case("no statement", "kv", clusters + "\\advance 1s", "not checked", "not checked"),
+    Case(
+      "a key that expires while the cluster heals", "kv",
+      merges + "kv@n2 SET a 1 PX 300", "yes", "yes"),
     Case("a rollback that nothing reads", "doc", rollback, "lost write", "yes"),
     Case("a rollback that is read", "doc", rollback + " / db.t.find()", "lost write", "yes"),
     Case("a rollback that is undone", "doc", rollback + " / \\undo", "yes", "yes"),
@@ -53,7 +93,8 @@ import Testing
     Case(
       "different families", "sql",
       "\\compare \"kv quorum r=1 w=1\" vs \"doc raft\" / SET x 1 / doc db.t.insertOne({}) / "
-        + "\\undo / \\partition n1 / kv@n2 SET x 2 / kv@n1 GET x", "stale read", "yes"),
+        + "\\undo / doc db.t.find() / \\partition n1 / kv@n2 SET x 2 / kv@n1 GET x", "stale read",
+      "yes"),
     Case(
       "a load that overwrites a typed write", "kv",
       clusters + "SET a 1 / SET a 2 / \\load 5/s SET a 1 / \\advance 1s / GET a", "not checked",
@@ -187,15 +228,32 @@ import Testing
         + "\\advance 2s / \\load off / \\heal / \\advance 9s / GET c",
       ["alike, but the results of step 7 differ"]
     ),
-    ("kv", partition + " / \\compare", ["✓ none\n succeeded"]),
-    ("kv", partition + " / kv@n1 INCR x / \\compare", ["? not all tracked"]),
+    ("kv", partition, ["✓ yes, in 2 statements", "✓ none, in 2 writes"]),
+    ("kv", partition + " / kv@n1 INCR x", ["✗ 1 lost write"]),
+    (
+      "kv", merges + "kv@n1 INCR c / kv@n1 INCR c / kv@n2 INCR c / kv@n2 INCR c",
+      ["✗ 2 lost writes", "✓ none, in 4 writes", "so: quorum r=1 w=1 merge=crdt lost no writes"]
+    ),
+    (
+      "sql",
+      skew
+        + " / sql/A BEGIN; / sql/A SELECT id FROM t; / sql/B INSERT INTO t VALUES (3, 3); / "
+        + "sql/A SELECT id FROM t; / sql/A COMMIT;",
+      ["✗ write skew under read committed", "✗ phantom read under read committed"]
+    ),
+    (
+      "sql",
+      levels + "sql/A BEGIN; / sql/B BEGIN; / sql/A DELETE FROM t WHERE id = 1; / "
+        + "sql/B DELETE FROM t WHERE id = 2; / sql/A DELETE FROM t; / sql/B DELETE FROM t; / \\advance 2s",
+      ["each side had 1 deadlock"]
+    ),
     (
       "kv",
       "\\compare raft vs \"quorum r=1 w=1\" / \\partition n1 / kv@n1 RPUSH l a / kv@n2 RPUSH l b / "
-        + "\\compare", ["? not all tracked"]
+        + "\\compare", ["✗ 1 lost write"]
     ),
     ("kv", "\\load 5/s / \\compare raft vs default", ["Your load does not run here"]),
-    ("doc", rollback, ["doc replicaset", "✗ 1 lost (step 2)", "✓ none"]),
+    ("doc", rollback, ["doc replicaset", "✗ 1 lost write (step 2)", "✓ none"]),
     (
       "doc",
       "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "

@@ -30,12 +30,14 @@ package enum Judgment: Equatable, Sendable {
   }
 
   /// Such as `✓ none, in 312 writes`, `✗ 3 lost writes` or `? not checked: no read succeeded`.
-  /// - Parameter pass: what a pass says: `none`, `yes` or `no anomaly`.
+  /// - Parameter pass: what a pass says: `none`, `no anomaly`, or `yes`, whose opposite is `no`.
   package func text(pass: String) -> FigureText {
     let words: FigureText =
       switch self {
       case .holds(let evidence): FigureText("\(pass), in \(evidence.extent)", .good)
-      case .violated: FigureText(anomalies.map(\.summary).joined(separator: ", "), .bad)
+      case .violated:
+        FigureText(
+          (pass == "yes" ? "no: " : "") + anomalies.map(\.summary).joined(separator: ", "), .bad)
       case .unchecked(let reason): FigureText("not checked: \(reason)", .warning)
       }
     return "\(mark) \(words)"

@@ -27,6 +27,8 @@ package struct OutcomeSupport: Sendable {
   package var deadlockCodes: Set<String>
   /// The codes with which a cluster refuses to route a statement that one node would run.
   package var routingCodes: Set<String>
+  /// The codes of further errors that can come after a write has been applied.
+  package var uncertainCodes: Set<String> = []
   /// The error that a result reports, such as an HTTP status. Its category decides its disposition.
   package var reportedFailure: @Sendable (Outcome) -> EngineError? = { _ in nil }
   /// The part of a result that is compared; nil for all of it.
@@ -51,7 +53,8 @@ package struct OutcomeSupport: Sendable {
   }
 
   func disposition(of error: EngineError) -> Disposition {
-    switch error.category {
+    if uncertainCodes.contains(error.code) { return .unknown }
+    return switch error.category {
     case .conflict where conflictCodes.contains(error.code): .refused(.conflict)
     case .conflict, .device, .interrupted: .unknown
     case .syntax, .usage, .unsupported, .limit: .refused(.invalid)

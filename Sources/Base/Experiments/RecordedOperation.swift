@@ -12,7 +12,7 @@ package struct RecordedOperation {
 
   /// How an operation ended.
   package struct Completion {
-    package let value: RecordedValue
+    package private(set) var value: RecordedValue
     package let failure: EngineError?
     /// Whether the failure came in place of a result.
     package let wasThrown: Bool
@@ -38,6 +38,12 @@ package struct RecordedOperation {
       isDeadlock = result.isDeadlock
     }
 
+    /// The success of a read whose value was recorded elsewhere.
+    package init(returning value: RecordedValue) {
+      self.init(RecordedResult { .tag("", notices: []) })
+      self.value = value
+    }
+
     /// Whether the session is in an explicit transaction afterward.
     package var isInTransaction: Bool { status.transaction.isOpen }
   }
@@ -57,8 +63,6 @@ package struct RecordedOperation {
   package var time = 0
   /// The number that the user sees; 0 for a side's setting.
   package var step = 0
-  /// The newest step in the undo history afterward.
-  package var undoStep: UInt64 = 0
   /// The workbench's own clock time, which only `\clock` changes.
   package var clockMilliseconds: Int64 = 0
   package var hasPassword = false

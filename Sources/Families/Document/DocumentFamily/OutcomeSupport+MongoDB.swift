@@ -1,3 +1,4 @@
+import DocumentEngine
 import EngineAPI
 import Experiments
 
@@ -5,6 +6,13 @@ extension OutcomeSupport {
   static let mongoDB: OutcomeSupport = {
     var support = OutcomeSupport(
       conflictCodes: ["WriteConflict"], routingCodes: ["ShardKeyNotFound"])
+    // MongoDB applies a write before it waits for the write concern, and does not undo it.
+    let uncertain: [ErrorCode] = [
+      .writeConcernFailed, .unknownReplWriteConcern, .unsatisfiableWriteConcern,
+      .primarySteppedDown, .interruptedDueToReplStateChange, .interruptedAtShutdown,
+      .shutdownInProgress, .hostUnreachable, .networkTimeout,
+    ]
+    support.uncertainCodes = Set(uncertain.map(\.name))
     support.variable = { VariableValue(typed: $0) }
     // The shell's helpers throw these errors, whereas `runCommand` returns them in its reply.
     support.reportedFailure = { outcome in

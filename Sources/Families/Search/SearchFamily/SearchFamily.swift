@@ -38,6 +38,7 @@ private let shellSupport: ShellSupport = {
   shell.variableSites = { text, _ in RequestVariables.sites(in: text) }
   shell.example = "PUT /pets/_doc/1 {\"name\": \"Rex\"}"
   shell.importsDocuments = true
+  shell.refreshStatement = "POST /_refresh"
   shell.typicalStatements = ["get /**", "put /**", "post /**", "delete /**"]
   shell.equivalents = [
     .listTables: "GET /_cat/indices?v", .showSchema: "GET /_mapping",

@@ -105,6 +105,7 @@ extension Console {
     let (copyWorkbench, errorRenderer) = (try workbench.copier(), printer.errorRenderer)
     let (variables, operations) = (script.variables, script.operations)
     let (keepsGoing, picksFamily) = (script.keepsGoing, script.picksFamilyByExtension)
+    let commands = sittingLog.commands
     return { [files, stopwatch, timeLimit, watch] (output, errors) throws(EngineError) in
       let copy = Console(
         workbench: try copyWorkbench(), presentation: presentation, output: output, errors: errors,
@@ -115,6 +116,7 @@ extension Console {
       copy.script.keepsGoing = keepsGoing
       copy.script.picksFamilyByExtension = picksFamily
       copy.watch = watch
+      copy.sittingLog.commands = commands
       return copy
     }
   }

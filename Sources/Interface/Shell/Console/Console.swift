@@ -50,8 +50,8 @@ public final class Console {
     self.timeLimit = timeLimit
     printer = ResultPrinter(
       presentation, output: output, errors: errors, interrupt: workbench.interrupt)
-    player = Player(workbench, stopwatch: stopwatch)
     sittingLog = SittingLog(workbench)
+    player = Player(sittingLog, stopwatch: stopwatch)
     tools = TerminalTools(workbench)
     player.didPlay = { [sittingLog, unowned workbench] duration, step, continuesStep in
       sittingLog.note(

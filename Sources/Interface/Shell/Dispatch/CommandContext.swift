@@ -8,10 +8,12 @@ struct CommandContext {
   let name: String
   /// The whole command, for the name of its step.
   let line: String
-  let workbench: Workbench
+  let log: SittingLog
   /// The console of a prompt or script; nil in pipe mode.
   let console: Console?
   let files: any FileStore
+
+  var workbench: Workbench { log.workbench }
 
   /// The console, for commands that require one. Throws in pipe mode.
   func requireConsole() throws(EngineError) -> Console {

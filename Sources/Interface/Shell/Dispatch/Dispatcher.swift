@@ -61,7 +61,7 @@ struct Dispatcher {
     }
     if case .taken(let status) = receipt { return status }
     workbench.notices.take()
-    let outcome = try command.run(on: workbench, at: console, files: console.files)
+    let outcome = try command.run(into: console.sittingLog, at: console, files: console.files)
     printer.warn(workbench.notices.take())
     if let outcome { try show(outcome, of: command.action) }
     console.show(workbench.takeEvents(), beside: nil)

@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Workbench
 
 /// A backslash command that has been parsed into its action, and has not run yet.
@@ -20,9 +21,10 @@ package struct ParsedCommand {
 
   /// Runs the action, if its effect and needs allow that now.
   /// - Parameter console: nil in pipe mode.
-  func run(on workbench: Workbench, at console: Console?, files: any FileStore) throws(EngineError)
+  func run(into log: SittingLog, at console: Console?, files: any FileStore) throws(EngineError)
     -> Outcome?
   {
+    let workbench = log.workbench
     if !action.effect.isAllowedOnServer, case .family(let named) = action.subject {
       let family = named ?? workbench.current.familyIndex
       try workbench.servers.expectLocalEngine(family, for: "\\" + command.name)
@@ -30,9 +32,10 @@ package struct ParsedCommand {
     if action.needs == .allEngines { try workbench.engines.waitForStatements() }
     workbench.budget.statement.set(Array(arguments.line.utf8).span)
     defer { if action.effect.restoresSessions { workbench.hub.closeAbandonedSessions() } }
+    let step = workbench.steps.last
+    defer { log.note(action, after: step) }
     let context = CommandContext(
-      name: command.name, line: arguments.line, workbench: workbench, console: console, files: files
-    )
+      name: command.name, line: arguments.line, log: log, console: console, files: files)
     do throws(EngineError) {
       guard action.effect.isOneStep else { return try action.run(context) }
       return try context.asOneStep { () throws(EngineError) in try action.run(context) }

@@ -36,8 +36,8 @@ extension ComparisonViewModel: ExperimentResult {
   var conclusion: String? {
     if let claim { return claim.words }
     let reasons = Set(verdicts.flatMap(\.notChecked)).sorted()
-    return "no anomaly was found"
-      + (reasons.isEmpty ? "" : "; not checked: " + reasons.joined(separator: "; "))
+    return reasons.isEmpty
+      ? "no anomaly was found" : "not checked: " + reasons.joined(separator: "; ")
   }
 }
 

@@ -207,6 +207,8 @@ public final class PipeServer {
 
   // Backslash command requests.
 
+  private lazy var log = SittingLog(workbench)
+
   private func serveCommands(_ request: PipeRequest) {
     var result = PipeResult()
     guard case .text(let text) = request.body else {
@@ -217,7 +219,7 @@ public final class PipeServer {
     for line in String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline) {
       do throws(EngineError) {
         let arguments = try CommandArguments(parsing: String(line), in: workbench, files: files)
-        let outcome = try ParsedCommand(arguments).run(on: workbench, at: nil, files: files)
+        let outcome = try ParsedCommand(arguments).run(into: log, at: nil, files: files)
         try flushChanges()
         if let outcome { try result.add(outcome, workbench.budget) }
       } catch {

@@ -1,9 +1,10 @@
 import EngineAPI
+import Experiments
 import Simulation
 import Topologies
 import Workbench
 
-/// Something that has happened in a sitting, as a recording needs it.
+/// Something that has happened in a sitting.
 struct SittingLine {
   enum Kind {
     /// The text is the seed and the time.
@@ -12,6 +13,8 @@ struct SittingLine {
     /// These have no text: a mistake without any effect, a line with a password, and one that
     /// Ctrl-C has stopped.
     case typo, secret, stopped
+    /// The end of an earlier line, which a script does not repeat.
+    case result
   }
 
   /// What a replay needs besides its script.
@@ -35,6 +38,13 @@ struct SittingLine {
     let text: (Int) -> String
   }
 
+  /// What a client has seen. Only the sides of a comparison keep it, since it has whole results.
+  indirect enum Observation {
+    case began(RecordedOperation)
+    /// The operation with this logical time has ended, perhaps after other lines.
+    case ended(time: Int, RecordedOperation.Completion)
+  }
+
   var kind: Kind
   var text: String
   /// The session's label; empty if the line does the same in every session.
@@ -54,6 +64,9 @@ struct SittingLine {
   var steps: Range<UInt64> = 0..<0
   /// Set for a command that counts steps.
   var move: Move?
+  /// Set for a command that has run on a side of a comparison.
+  var command: CommandFacts?
+  var observation: Observation?
 
   init(_ kind: Kind, _ text: String, in session: String = "", at milliseconds: Int64? = nil) {
     self.kind = kind
@@ -94,4 +107,24 @@ struct SittingLine {
     duration += next.duration
     return true
   }
+}
+
+/// What a command has done, for the readers of the log. None of them needs its name.
+struct CommandFacts {
+  let effect: Effect
+  let closes: ComparedCommand.Closing?
+  let cutsPower: Bool
+  let changesLoad: Bool
+  /// Set if it has started a load: whether that may change the data that typed statements use.
+  var loadSharesData: Bool?
+
+  init(_ action: Action) {
+    effect = action.effect
+    closes = action.compared.closes
+    cutsPower = action.compared.cutsPower
+    changesLoad = action.compared.load != nil
+  }
+
+  /// Whether it does more than let time pass, or start or stop a load.
+  var disturbs: Bool { effect != .time(.clock) && !changesLoad }
 }

@@ -12,8 +12,12 @@ protocol SittingReader: AnyObject {
 
 /// The one record of a sitting: its seed, what has run, and the time that has passed.
 ///
-///     after a line has run ─► line ─┬─► memory ─► \record all
-///                                   └─► readers: \record FILE, and the open comparison
+///     after a line has run ─► line ─┬─► memory ─► \record all; a side's ``SideHistory``
+///                                   └─► readers: \record FILE, and `\compare … last`
+///     after a command has run ─► its facts, by step ─► ``Timeline``
+///
+/// A copy of a workbench, such as a side of a comparison, has a log of its own. Going back removes
+/// nothing: readers select by step. The undo journals only say which steps are in effect.
 ///
 /// Invariants:
 /// 1. Only the copy in memory is bounded.
@@ -21,13 +25,14 @@ protocol SittingReader: AnyObject {
 /// 3. What runs inside a command, such as the file of `\run`, has no lines, because a script
 ///    should not repeat it.
 public final class SittingLog {
-  private static let sizeBytesMax = 32 << 20
-
   let workbench: Workbench
 
   /// Nil if they are not kept, or have outgrown their bound.
   private(set) var lines: [SittingLine]?
   private var sizeBytes = 0
+  private var sizeBytesMax = 32 << 20
+  /// By step: the innermost command that has taken it, if that was a fault or moved the clock.
+  var commands: [UInt64: CommandFacts] = [:]
   /// Keeping lines slows a script down, so it keeps only its first ones.
   public var lineCountMax = Int.max
   /// The number of running commands.
@@ -68,6 +73,20 @@ public final class SittingLog {
   /// Keeps the lines from here on, for `\record all`.
   public func keepLines() { lines = [startLine] }
 
+  /// Keeps every line from here on, for a checker.
+  func keepAllLines() {
+    lines = [startLine]
+    sizeBytesMax = .max
+  }
+
+  /// Notes the steps that a command has taken. Unlike its line, they are always kept.
+  func note(_ action: Action, after step: UInt64) {
+    guard action.effect == .fault || action.effect == .time(.clock) else { return }
+    for own in step + 1..<max(step, workbench.steps.last) + 1 where commands[own] == nil {
+      commands[own] = CommandFacts(action)
+    }
+  }
+
   /// The first line of a recording that begins now.
   var startLine: SittingLine {
     var line = SittingLine(
@@ -97,7 +116,7 @@ public final class SittingLog {
     if lines?[count - 1].merge(line) == true { return }
     lines?.append(line)
     sizeBytes += MemoryLayout<SittingLine>.stride + line.text.utf8.count
-    if sizeBytes > Self.sizeBytesMax || count >= lineCountMax { lines = nil }
+    if sizeBytes > sizeBytesMax || count >= lineCountMax { lines = nil }
   }
 
   /// Collects ticks into entries of about a second. Later statements can depend on a failover

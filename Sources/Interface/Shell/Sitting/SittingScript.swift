@@ -76,7 +76,7 @@ struct SittingScript {
       if form == .script { text += Self.comment("This needs \(dependency.text).") }
     }
     switch line.kind {
-    case .start, .typo: return text
+    case .start, .typo, .result: return text
     case .played:
       played = line
       return text
@@ -103,7 +103,7 @@ struct SittingScript {
       case .directive: replayedSteps[step] = nil
       // Each `\advance` is a step of its own.
       case .played where line.continuesStep: replayedSteps[step, default: 1] += 1
-      case .start, .statement, .command, .played, .comment: return
+      case .start, .statement, .command, .played, .comment, .result: return
       }
     }
   }

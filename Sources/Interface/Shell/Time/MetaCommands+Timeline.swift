@@ -23,7 +23,7 @@ extension MetaCommand {
         let count = TimelineViewModel.entryCountMax
         let timeline =
           context.console?.player.timeline(entryCountMax: count)
-          ?? Timeline(context.workbench, entryCountMax: count)
+          ?? Timeline(context.log, entryCountMax: count)
 
         let viewModel = TimelineViewModel(
           subject: context.console?.player.playback?.playback.title ?? "all families",

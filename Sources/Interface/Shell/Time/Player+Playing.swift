@@ -12,7 +12,7 @@ extension Player {
 
   func timeline(entryCountMax: Int) -> Timeline {
     guard let (playback, index) = playback else {
-      return Timeline(workbench, entryCountMax: entryCountMax)
+      return Timeline(log, entryCountMax: entryCountMax)
     }
     let count = playback.frames.count
     let end = min(count, max(index + 1 + entryCountMax / 2, entryCountMax))

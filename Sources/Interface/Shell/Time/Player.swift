@@ -22,6 +22,7 @@ public final class Player {
   private static let messageSlowdown = 100.0
   private static let messageTimeMax = 800 * Ticks.microsecond
 
+  let log: SittingLog
   let workbench: Workbench
   var stopwatch: any TimeSource
   /// Logs time that has played, with its step and whether that had begun earlier.
@@ -59,8 +60,9 @@ public final class Player {
   /// The nodes' events during ticks, buffered until the prompt shows them.
   var lines: [String] = []
 
-  init(_ workbench: Workbench, stopwatch: any TimeSource) {
-    self.workbench = workbench
+  init(_ log: SittingLog, stopwatch: any TimeSource) {
+    self.log = log
+    workbench = log.workbench
     self.stopwatch = stopwatch
   }
 

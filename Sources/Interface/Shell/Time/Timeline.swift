@@ -7,7 +7,9 @@ import Workbench
 struct Timeline: Equatable, Sendable {
   /// One step of the timeline.
   struct Entry: Equatable, Sendable {
-    typealias Kind = TimelineStep.Kind
+    enum Kind: String, Sendable {
+      case statement, fault, clock
+    }
 
     var kind: Kind
     var text: String
@@ -27,7 +29,8 @@ struct Timeline: Equatable, Sendable {
 }
 
 extension Timeline {
-  init(_ workbench: Workbench, entryCountMax: Int = Timeline.entryCountMax) {
+  init(_ log: SittingLog, entryCountMax: Int) {
+    let workbench = log.workbench
     var future = workbench.timeline.futureSteps(countMax: entryCountMax / 2)
     let past = workbench.timeline.pastSteps(countMax: entryCountMax - future.steps.count)
     // Inside an `\advance`, only its remainder is still to come.
@@ -39,7 +42,7 @@ extension Timeline {
       future.steps[0].text = "\\advance \(Ticks.argumentText(total - done))"
     }
     self.init(
-      entries: (past.steps.reversed() + future.steps).map(Entry.init),
+      entries: (past.steps.reversed() + future.steps).map { Entry($0, log.commands[$0.number]) },
       earlierCount: past.omittedCount, laterCount: future.omittedCount, position: past.steps.count)
   }
 }
@@ -67,8 +70,22 @@ extension Timeline.Entry {
     return String(first.dropFirst()) + (nodes.isEmpty ? "" : " " + nodes)
   }
 
-  fileprivate init(_ step: TimelineStep) {
-    self.init(kind: step.kind, text: step.text.trimmed)
+  /// A cluster's steps are known from their requests, which drivers and playing send too.
+  /// - Parameter command: the log's entry for the step.
+  private static func kind(of step: TimelineStep, _ command: CommandFacts?) -> Kind {
+    guard step.session == nil || step.session == ClusterCommand.sessionName else {
+      return .statement
+    }
+    if step.duration != nil { return .clock }
+    // A command that changed nothing was refused.
+    guard !step.isIdle else { return .statement }
+    if case .step? = step.command { return .clock }
+    if command?.effect == .time(.clock) { return .clock }
+    return command?.cutsPower == true || step.command?.isFailure == true ? .fault : .statement
+  }
+
+  fileprivate init(_ step: TimelineStep, _ command: CommandFacts?) {
+    self.init(kind: Self.kind(of: step, command), text: step.text.trimmed)
     guard kind == .fault else { return }
     label = text.split(separator: " ").dropFirst().prefix { $0.hasPrefix("n") }.joined(
       separator: ",")

@@ -66,6 +66,8 @@ package struct ShellSupport: Sendable {
   /// takes one argument, which replaces the `*` in its statement. The user may type a space in a
   /// name as `=` or `:`.
   package var namedSettings: [String: String] = [:]
+  /// Makes all writes visible to reads, in a family that does so only from time to time.
+  package var refreshStatement: String?
   /// The topology that `\compare` starts for a named setting that needs replicas.
   package var impliedTopologies: [String: String] = [:]
   /// Finds the positions in a statement at which script variables are substituted, in order.

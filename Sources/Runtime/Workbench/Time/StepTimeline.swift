@@ -32,12 +32,24 @@ package struct StepTimeline {
 
   var journals: [FamilyJournal] { engines.tracks.map { ($0, $1.journal) } }
 
+  private var lastUnreachableStep: UInt64 {
+    journals.reduce(timekeeper.clockMoves.lastUnreachableStep) {
+      max($0, $1.journal.lastUnreachableStep)
+    }
+  }
+
+  /// For each step, whether it is in effect; nil if it is too old for going back to change that.
+  package func areApplied(_ steps: [UInt64]) -> [Bool?] {
+    let (journals, floor) = (journals, lastUnreachableStep)
+    return steps.map { step in
+      step <= floor ? nil : journals.contains { $0.journal.stepNumber(before: step + 1) == step }
+    }
+  }
+
   /// The steps that `\back` would undo.
   package func pastSteps(countMax: Int) -> Window {
     let journals = journals
-    let floor = journals.reduce(timekeeper.clockMoves.lastUnreachableStep) {
-      max($0, $1.journal.lastUnreachableStep)
-    }
+    let floor = lastUnreachableStep
     var window = Window()
     var number = UInt64.max
     while let next = journals.compactMap({ $0.journal.stepNumber(before: number) }).max(),

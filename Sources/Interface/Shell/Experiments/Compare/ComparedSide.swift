@@ -12,11 +12,11 @@ final class ComparedSide {
   let console: Console
   /// The output that commands write to the side's console.
   let written = TextBuffer()
-  var history = SideHistory()
+  private(set) var history: SideHistory
   /// The results of `\gset` on this side.
   var variables = Variables()
-  /// The anomaly that the transcript has already announced.
-  var shownAnomaly: String?
+  /// The kinds of anomaly that the transcript has already announced.
+  var shownAnomalies: Set<String> = []
   let family: Int
   private let check: HistoryCheck
   /// The newest step of the undo history when the comparison began.
@@ -25,22 +25,20 @@ final class ComparedSide {
   private(set) var sessionSetup: [SideSetting.Statement] = []
   /// What the database has said about those statements, such as a refusal.
   private(set) var settingNotices: [String] = []
-  /// For the time of each command that has started a load, whether that may change the data that
-  /// typed statements use.
-  private var loadSharesData: [Int: Bool] = [:]
   private var checkedRevision = -1
   private var lostWrites = LostWrites()
-  private var checkedLostTimes: Set<Int> = []
   /// The side began with waiting requests of an earlier load.
   private let inheritsLoad: Bool
-  private var checkedVerdict = ComparisonVerdict()
+  private var transactions: [RecordedTransaction] = []
 
   var workbench: Workbench { console.workbench }
+  var isCluster: Bool { workbench.engines.isReplicated(family) }
 
   init(_ parsed: SideSetting, of original: Console) throws(EngineError) {
     setting = parsed.text
     family = parsed.family
     console = try original.copied(output: written, errors: written)
+    history = SideHistory(console.sittingLog)
     console.printer.presentation = Presentation(format: .aligned)
     console.watch = Watch()
     console.player.isDriven = original.printer.presentation.hasPrompt
@@ -68,7 +66,6 @@ final class ComparedSide {
       origin: origin, isSharded: console.workbench.engines.forks(of: family).current == "@sharded")
     for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
     firstUndoStep = workbench.newestUndoStep
-    history.noteNewest(firstUndoStep)
   }
 
   static func all(_ settings: [SideSetting], of console: Console) throws(EngineError)
@@ -92,13 +89,13 @@ final class ComparedSide {
   private static func reference(for console: Console) throws(EngineError) -> ReferenceEngine.Origin
   {
     let nodes = console.workbench.engines.nodeNames(of: console.workbench.current.familyIndex)
-    guard !nodes.isEmpty else { return try .init(console) }
+    guard !nodes.isEmpty else { return try .init(console, isIdeal: true) }
     let origin = try console.copied(output: TextBuffer(), errors: TextBuffer())
     let strongest = origin.workbench.current.family?.shellSupport.namedSettings["all"]
     for line in ["\\heal"] + nodes.map({ "\\start \($0)" }) + ["\\advance 10s", strongest ?? ""] {
       _ = origin.runText(line)
     }
-    return try .init(origin)
+    return try .init(origin, isIdeal: true)
   }
 
   /// Tries the statements on a copy, to learn which of them affect only their session.
@@ -144,67 +141,44 @@ final class ComparedSide {
   /// The verdict so far. The checker runs once for each change of the history.
   /// - Parameter finalRead: nil for none, because it is too slow for every step.
   func verdict(finalRead: FinalRead.Target?) -> ComparisonVerdict {
-    let operations = history.operations
-    lostWrites.follow(workbench.newestUndoStep, at: history.time)
-    let lostTimes = inOwnFamily { lostWrites.times(in: operations, workbench) }
-    var load = inOwnFamily { workbench.loads.viewModel() }
-    if checkedRevision != history.revision || checkedLostTimes != lostTimes {
-      let transactions = RecordedTransaction.all(in: operations)
-      // The reference runs no load, so it cannot predict results that a load may have changed.
-      let end =
-        inheritsLoad ? 0 : operations.first { loadSharesData[$0.time] == true }?.time ?? .max
-      check.update(transactions.filter { $0.end < end })
-      checkedRevision = history.revision
-      checkedLostTimes = lostTimes
-      checkedVerdict = ComparisonVerdict(operations, transactions, check, lostTimes: lostTimes)
-      checkedVerdict.isCluster = workbench.engines.isReplicated(family)
-    }
-    var verdict = checkedVerdict
-    if finalRead != nil || check.anomaly != nil {
-      verdict.graph = check.graph(of: RecordedTransaction.all(in: operations))
-    }
-    verdict.metrics.isLostExact = !inOwnFamily {
-      lostWrites.mayMissLosses(in: operations, workbench)
-    }
-    verdict.metrics.mayHaveConflicts =
-      inOwnFamily { (workbench.engines.currentEngine as? ClusterEngine)?.resolvesConflicts == true }
-      && verdict.succeededCount > 0
-      && (hasWriteSinceAnomaly
-        || operations.contains { $0.kind == .command(RecordedOperation.clockFault) })
-    if let finalRead {
-      inOwnFamily {
+    inOwnFamily {
+      var findings = typedFindings()
+      let hasLoad = inheritsLoad || history.commands.values.contains { $0.loadSharesData != nil }
+      var load = hasLoad ? workbench.loads.viewModel() : nil
+      if let finalRead {
         load = load.map { FinalRead.completing($0, of: workbench, on: finalRead) }
-        if verdict.violation?.name == AnomalySearch.staleRead,
-          let step = stepOfDiscardedWrite(on: finalRead)
-        {
-          verdict.addDiscardedWrite(of: step)
+        if findings.needsFinalRead, let read = try? FinalRead(after: workbench, on: finalRead) {
+          var final = FinalDataCheck(history, check, family: family, without: findings.lostTimes)
+          final.run(on: read, hasLoad: hasLoad)
+          findings.final = final
         }
       }
+      var verdict = ComparisonVerdict(history, findings, isCluster: isCluster, load: load)
+      if finalRead != nil || check.anomaly != nil { verdict.graph = check.graph(of: transactions) }
+      return verdict
     }
-    if inheritsLoad { verdict.notChecked.append(ComparisonVerdict.loadReason) }
-    if let load, inheritsLoad || operations.contains(where: { loadSharesData[$0.time] != nil }) {
-      verdict.add(load)
-    }
-    return verdict
   }
 
-  /// Such a write may rest on a stale value, as an `INCR` on each side of a partition does.
-  private var hasWriteSinceAnomaly: Bool {
-    guard let start = check.anomaly?.witness.last?.start else { return false }
-    return lostWrites.receipts.contains { $0.key >= start && $0.value.hasWrites }
-  }
-
-  /// The write that a stale read has missed, if no replica has it after all faults have ended.
-  private func stepOfDiscardedWrite(on target: FinalRead.Target) -> Int? {
-    guard let witness = check.anomaly?.witness, let write = witness.first,
-      let reader = witness.last,
-      write.status == .committed, !reader.isExplicit, reader.last.family == family,
-      let stale = reader.last.completion?.value,
-      check.isWrong(reader, after: RecordedTransaction.all(in: history.operations)),
-      let final = try? FinalRead(after: workbench, on: target),
-      final.readers.allSatisfy({ $0(reader.last.text).map(stale.matches) == true })
-    else { return nil }
-    return write.last.step
+  private func typedFindings() -> TypedFindings {
+    let operations = history.operations
+    // The reference runs no load, so it cannot predict results that a load may have changed.
+    let sharing = operations.first { history.commands[$0.time]?.loadSharesData == true }
+    let end = inheritsLoad ? 0 : sharing?.time ?? .max
+    if checkedRevision != history.revision {
+      checkedRevision = history.revision
+      transactions = RecordedTransaction.all(in: operations)
+      check.update(transactions.filter { $0.end < end })
+    }
+    lostWrites.follow(workbench.newestUndoStep, at: history.time)
+    let writes = operations.filter {
+      lostWrites.receipts[$0.time]?.hasWrites ?? ($0.completion?.status.hasWritten == true)
+    }
+    let merges = (workbench.engines.currentEngine as? ClusterEngine)?.resolvesConflicts == true
+    return TypedFindings(
+      transactions: transactions, check: check, lostTimes: lostWrites.times(in: history, workbench),
+      writeTimes: Set(writes.map(\.time)),
+      isLedgerExact: !merges && !lostWrites.mayMissLosses(in: history, workbench),
+      obstacle: end < .max ? "a load may have changed the same data" : nil)
   }
 
   private func inOwnFamily<Value>(_ read: () -> Value) -> Value {
@@ -225,7 +199,7 @@ final class ComparedSide {
   /// Synchronizes the history with the undo history after time travel.
   func syncAfterTimeTravel() {
     lostWrites.follow(workbench.newestUndoStep, at: history.time)
-    if history.follow(workbench.newestUndoStep) { check.reset() }
+    if history.followTimeline() { check.reset() }
   }
 
   // Running.
@@ -330,29 +304,21 @@ final class ComparedSide {
   }
 
   /// Records a command.
-  /// - Parameter compared: nil if it has failed or was skipped.
+  /// - Parameter command: nil if it has failed or was skipped.
   func record(
-    _ kind: RecordedOperation.Kind, _ line: String, step: Int, _ compared: ComparedCommand? = nil,
-    isMixed: Bool = false
+    _ kind: RecordedOperation.Kind, _ line: String, step: Int, as command: CommandFacts? = nil
   ) {
-    append(RecordedOperation(kind, line), step: step)
-    if let closing = compared?.closes { history.noteClosing(closing) }
-    if compared?.cutsPower == true { lostWrites.crashTimes.insert(history.time) }
-    if case .start(let load, _)? = compared?.load {
-      loadSharesData[history.time] =
-        !load.statement.isEmpty || load.name == nil && !isMixed && workbench.samples.load() != nil
-    }
+    append(RecordedOperation(kind, line), step: step, as: command)
     complete(.init(RecordedResult { .message("") }), in: nil, step: step)
   }
 
-  private func append(_ operation: RecordedOperation, step: Int) {
+  private func append(_ operation: RecordedOperation, step: Int, as command: CommandFacts? = nil) {
     var own = operation
     (own.family, own.session) = (workbench.current.familyIndex, workbench.current.sessionName)
     own.step = step
-    own.undoStep = workbench.newestUndoStep
     own.clockMilliseconds = workbench.clock.nowMilliseconds
     own.hasPassword = workbench.passwords.isIn(own.text)
-    history.append(own)
+    history.begin(own, as: command)
   }
 
   /// Completes the newest operation, or the blocked one of a session.

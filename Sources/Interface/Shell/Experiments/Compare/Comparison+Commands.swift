@@ -74,7 +74,11 @@ extension Comparison {
         if isMixed, case .start(let load, let typed) = command.action.compared.load {
           return .message(try LoadExperiment(side.workbench).start(load, typed: typed))
         }
-        let outcome = try command.run(on: side.workbench, at: side.console, files: files)
+        // The statements that the command sends have no lines of their own.
+        let log = side.console.sittingLog
+        log.depth += 1
+        defer { log.depth -= 1 }
+        let outcome = try command.run(into: log, at: side.console, files: files)
         return side.written.bytes.isEmpty
           ? outcome ?? .printed("", then: nil) : .printed(side.written.take(), then: outcome)
       }
@@ -109,9 +113,12 @@ extension Comparison {
       }
       side.syncAfterTimeTravel()
       guard let kind, let number else { continue }
-      side.record(
-        hasRun ? kind : .event, isLoad && !hasRun ? "" : line, step: number,
-        hasRun ? compared : nil, isMixed: isMixed)
+      var facts = hasRun ? CommandFacts(command.action) : nil
+      if case .start(let load, _)? = compared.load {
+        facts?.loadSharesData =
+          !load.statement.isEmpty || load.name == nil && !isMixed && side.workbench.samples.load() != nil
+      }
+      side.record(hasRun ? kind : .event, line, step: number, as: facts)
     }
     if kind != nil { alignLoads(since: loadTimes) }
     let viewModels = results.map { result -> (any ViewModel)? in

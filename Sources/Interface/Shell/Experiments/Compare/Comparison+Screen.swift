@@ -15,7 +15,9 @@ extension Comparison {
   }
 
   func splitScreen(at console: Console) -> SplitScreen? {
-    SplitScreen(sides: sides.map { ($0.setting, $0.console) }) { [self] rows in
+    SplitScreen(
+      sides: zip(Conclusion.names(of: sides.map(\.setting)), sides).map { ($0, $1.console) }
+    ) { [self] rows in
       for side in sides { side.syncAfterTimeTravel() }
       // The strips of a load are in the sides' own panes.
       let model = viewModel

@@ -346,6 +346,7 @@ final class Comparison: RoutingMode, SittingReader {
       settings: sides.map(\.setting), verdicts: sides.map { $0.verdict(finalRead: finalRead) },
       settingNotices: sides.flatMap(\.settingNotices), differingStep: differingStep,
       impliedClusters: impliedClusters, omitsLoad: omitsLoad,
+      hasCluster: sides.contains(where: \.isCluster),
       width: printer.presentation.figureWidth)
   }
 
@@ -363,11 +364,11 @@ final class Comparison: RoutingMode, SittingReader {
   /// - Parameter body: replaces the step's results.
   func show(_ step: Step, body: Figure? = nil, from location: ScriptLocation?, at console: Console)
   {
-    let known = sides.map(\.shownAnomaly)
+    let known = sides.map(\.shownAnomalies)
     var viewModel = viewModel
     viewModel.steps = [step]
     for (side, verdict) in zip(sides, viewModel.verdicts) {
-      side.shownAnomaly = verdict.violation.map { "\($0.name) \(verdict.wrongStep ?? 0)" }
+      side.shownAnomalies = Set(verdict.anomalies.map(\.name))
     }
     if collected != nil { return collect(viewModel, keepsFrame: console.screen != nil) }
     if [.json, .jsonl].contains(printer.presentation.format) {
@@ -378,13 +379,14 @@ final class Comparison: RoutingMode, SittingReader {
     // A script does not echo its statements.
     let heading = location == nil || console.hooks.echo != nil ? [] : [step.heading]
     var parts: [Figure] = []
-    for (index, verdict) in viewModel.verdicts.enumerated()
-    where known[index] != sides[index].shownAnomaly {
-      guard let violation = verdict.violation else { continue }
+    let names = Conclusion.names(of: viewModel.settings)
+    for (index, verdict) in viewModel.verdicts.enumerated() {
+      let new = verdict.anomalies.map(\.name).filter { !known[index].contains($0) }
+      guard !new.isEmpty else { continue }
+      let hasWitness = verdict.violations.contains { new.contains($0.name) }
       let hint =
-        console.screen?.isOpen == true || violation.diagram == nil
-        ? "" : " (\\compare shows the witness)"
-      let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
+        console.screen?.isOpen != true && hasWitness ? " (\\compare shows the witness)" : ""
+      let name = FigureText("✗ \(new.inProse) under \(names[index])", .bad)
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
     let (settings, width) = (viewModel.settings, printer.presentation.figureWidth)

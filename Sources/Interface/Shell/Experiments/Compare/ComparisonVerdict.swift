@@ -1,251 +1,180 @@
-import Experiments
 import EngineAPI
+import Experiments
 import Topologies
 
-/// The checker's verdict on one side.
+/// The verdict on one side: a judgment for each guarantee that applies, and its measurements.
 struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
-  /// An anomaly with its witness.
+  /// An anomaly of the typed statements, with its witness.
   struct Violation: Equatable, Sendable {
     var name: String
     var explanation: String
     var isAboutIsolation: Bool
-    /// Nil for the writes of a load, whose strip shows the loss.
+    /// The step whose result is impossible.
+    var step: Int
+    /// Nil if no particular steps are to blame.
     var diagram: SpaceTimeDiagram?
   }
 
-  static let loadReason = "the results of a load's requests are not recorded"
-  private static let noReadsReason = "no read has succeeded"
-  private static let intervalCountMax = 4
   private static let lostStepCountMax = 5
-  private static let faultCountMax = 3
 
   /// The number of statements that succeeded, out of `count`.
-  var succeededCount = 0
-  var count = 0
+  private(set) var succeededCount = 0
+  private(set) var count = 0
   /// The number of explicit transactions that committed and that aborted.
-  var committedCount = 0
-  var abortedCount = 0
-  /// The one-based number of the step whose result is impossible.
-  var wrongStep: Int?
-  var violation: Violation?
+  private(set) var committedCount = 0
+  private(set) var abortedCount = 0
+  private(set) var deadlockCount = 0
+  private var hasTransactions = false
+  private(set) var rows: [GuaranteeVerdict] = []
+  /// The first one of each kind.
+  private(set) var violations: [Violation] = []
   /// The dependencies of the witness, or of the last concurrent transactions.
   var graph: SerializationGraph?
-  /// Why the history, or a part of it, was not checked.
-  var notChecked: [String] = []
-  var isCluster = false
-  var hasTransactions = false
-  var metrics = SideMetrics()
-  /// The steps whose acknowledged writes were destroyed.
-  var lostSteps: [Int] = []
+  private(set) var metrics: SideMetrics
+  /// The steps whose acknowledged writes are gone, and how many of them the logs have lost.
+  private var lostSteps: [Int] = []
+  private var destroyedCount = 0
+  private var isLedgerExact: Bool
 
-  init() {}
-
-  /// - Parameter lostTimes: the operations whose writes were destroyed.
-  init(
-    _ operations: [RecordedOperation], _ transactions: [RecordedTransaction], _ check: HistoryCheck,
-    lostTimes: Set<Int>
-  ) {
-    let statements = operations.filter { $0.kind == .statement && $0.step > 0 }
+  init(_ history: SideHistory, _ findings: TypedFindings, isCluster: Bool, load: LoadViewModel?) {
+    let statements = history.operations.filter { $0.kind == .statement && $0.step > 0 }
     count = statements.count
     succeededCount = statements.count { $0.completion?.disposition == .succeeded }
+    deadlockCount = statements.count { $0.completion?.isDeadlock == true }
     hasTransactions = statements.contains { $0.completion?.isInTransaction == true }
-    committedCount = transactions.count {
+    committedCount = findings.transactions.count {
       $0.isExplicit && $0.status == .committed && !$0.hasFailedCondition
     }
-    abortedCount = transactions.count {
+    abortedCount = findings.transactions.count {
       $0.isExplicit && $0.status == .aborted || $0.hasFailedCondition
     }
-    notChecked = check.reasons
-    let lost = transactions.filter { transaction in
-      transaction.status == .committed && transaction.last.completion?.failure == nil
-        && transaction.last.step > 0
-        && transaction.operations.contains { lostTimes.contains($0.time) }
+    metrics = SideMetrics(statements, load: load)
+    lostSteps = findings.lost.map(\.last.step)
+    destroyedCount = findings.destroyed.count
+    isLedgerExact = findings.isLedgerExact
+    for found in findings.anomalies where !violations.contains(where: { $0.name == found.name }) {
+      let diagram = SpaceTimeDiagram.of(
+        found.witness, among: findings.transactions, faults: history.faults)
+      violations.append(
+        Violation(
+          name: found.name, explanation: found.explanation,
+          isAboutIsolation: found.isAboutIsolation, step: found.step,
+          diagram: found.witness.isEmpty ? nil : diagram))
     }
-    lostSteps = lost.map(\.last.step)
-    metrics = SideMetrics(statements, lostCount: lost.count)
-    guard let anomaly = LostWrites.anomaly(check.anomaly, lost: lost) else { return }
-    wrongStep = anomaly.step
-    // A read can prove the loss of data that is never logged.
-    if anomaly.name == AnomalySearch.lostWrite, lost.isEmpty {
-      (lostSteps, metrics.lostCount) = (anomaly.witness.prefix(1).map(\.last.step), 1)
-    }
-    violation = Violation(
-      name: anomaly.name, explanation: anomaly.explanation,
-      isAboutIsolation: anomaly.isAboutIsolation,
-      diagram: Self.diagram(of: anomaly.witness, among: transactions, operations))
+    if count > 0 || load == nil { addRows(of: findings, isCluster: isCluster) }
+    if let load { add(load, writesOfStatements: findings.hasWrites) }
   }
 
-  /// Adds the totals of the side's load.
-  mutating func add(_ load: LoadViewModel) {
-    metrics.add(load)
-    if load.unchecked != nil { notChecked.append(Self.loadReason) }
-    if load.staleReads != nil, load.findings?.checkedReads == 0 {
-      notChecked.append(Self.noReadsReason)
+  /// A violation of one order says nothing about the other, which is then left out.
+  private mutating func addRows(of findings: TypedFindings, isCluster: Bool) {
+    let kinds = Set(violations.map(\.isAboutIsolation))
+    if kinds.isEmpty ? isCluster || !hasTransactions : kinds.contains(false) {
+      rows.append(GuaranteeVerdict(.linearizability, findings.order(isAboutIsolation: false)))
     }
-    let destroyed = "a failover or crash destroyed \(counted(load.lost, "acknowledged write"))"
-    let found = [
-      (AnomalySearch.lostWrite, load.lost > 0 ? destroyed : load.findings?.missingWitness),
-      (AnomalySearch.staleRead, load.findings?.staleWitness),
-      ("non-monotonic read", load.sendsMessages ? nil : load.findings?.orderWitness),
-    ]
-    guard violation == nil, case let (name, witness?)? = found.first(where: { $0.1 != nil }) else {
-      return
+    if kinds.isEmpty ? hasTransactions : kinds.contains(true) {
+      rows.append(GuaranteeVerdict(.isolation, findings.order(isAboutIsolation: true)))
     }
-    violation = Violation(name: name, explanation: witness, isAboutIsolation: false)
+    rows.append(GuaranteeVerdict(.durability, findings.durability))
   }
 
-  /// Renames a stale read whose missed write is gone for good.
-  mutating func addDiscardedWrite(of step: Int) {
-    violation?.name = AnomalySearch.lostWrite
-    violation?.explanation += ", and a final read still misses it"
-    (lostSteps, metrics.discardedCount) = (lostSteps + [step], metrics.discardedCount + 1)
+  private mutating func add(_ load: LoadViewModel, writesOfStatements: Bool) {
+    deadlockCount += load.deadlockCount
+    if !writesOfStatements { rows.removeAll { $0.guarantee == .durability } }
+    for own in load.verdicts {
+      guard let index = rows.firstIndex(where: { $0.guarantee.row == own.guarantee.row }) else {
+        rows.append(own)
+        continue
+      }
+      rows[index].judgment = rows[index].judgment.combined(with: own.judgment)
+    }
+    let ranks: [Guarantee: Int] = [.linearizability: -1, .durability: 1]
+    rows.sort { ranks[$0.guarantee] ?? 0 < ranks[$1.guarantee] ?? 0 }
+  }
+
+  func judgment(of guarantee: Guarantee) -> Judgment? {
+    rows.first { $0.guarantee == guarantee }?.judgment
+  }
+
+  /// One anomaly of each kind, losses first, and with its count if some row has that.
+  var anomalies: [Anomaly] {
+    var all: [Anomaly] = []
+    let losses = judgment(of: .durability)?.anomalies ?? []
+    for found in losses + rows.flatMap(\.judgment.anomalies) {
+      guard let index = all.firstIndex(where: { $0.name == found.name }) else {
+        all.append(found)
+        continue
+      }
+      if all[index].count == nil { all[index] = found }
+    }
+    return all
+  }
+
+  /// Why the order of the operations was not checked.
+  var notChecked: [String] {
+    let ordered = rows.filter { $0.guarantee != .durability }
+    return Set((ordered.isEmpty ? rows : ordered).compactMap(\.judgment.reason)).sorted()
   }
 
   var customMirror: Mirror {
+    let (load, order) = (metrics.load, judgment(of: .order)?.anomalies ?? [])
+    let first =
+      violations.first.map { Anomaly($0.name, witness: $0.explanation) }
+      ?? anomalies.first { !order.contains($0) }
     let members: KeyValuePairs<String, Any> = [
-      "answeredCount": succeededCount, "count": count, "wrongStep": wrongStep as Any,
-      "anomaly": violation?.name as Any, "explanation": violation?.explanation as Any,
-      "notChecked": notChecked, "committedCount": committedCount, "abortedCount": abortedCount,
-      "lostCount": metrics.lostCount, "lostSteps": lostSteps,
+      "answeredCount": succeededCount, "count": count, "wrongStep": violations.first?.step as Any,
+      "anomaly": first?.name as Any, "explanation": first?.witness as Any,
+      "notChecked": notChecked, "committedCount": committedCount,
+      "abortedCount": abortedCount, "deadlockCount": deadlockCount,
+      "lostCount": destroyedCount + (load?.lost ?? 0), "lostSteps": lostSteps,
       "availability": metrics.availability as Any,
-      "latencyMilliseconds": metrics.latencyMilliseconds as Any, "isLostExact": metrics.isLostExact,
-      "p99Milliseconds": metrics.load?.p99Milliseconds as Any,
-      "longestGapMilliseconds": metrics.load?.longestGapMilliseconds as Any,
-      "missingWrites": metrics.load?.missingWrites as Any,
-      "staleReads": metrics.load?.staleReads as Any, "reads": metrics.load?.reads as Any,
-      "writes": metrics.load?.writes as Any, "findings": metrics.load?.findings as Any,
-      "graph": graph as Any,
+      "latencyMilliseconds": metrics.latencyMilliseconds as Any,
+      "isLostExact": (isLedgerExact || count == 0) && load?.isLostExact != false,
+      "p99Milliseconds": load?.p99Milliseconds as Any,
+      "longestGapMilliseconds": load?.longestGapMilliseconds as Any,
+      "missingWrites": load?.missingWrites as Any, "staleReads": load?.staleReads as Any,
+      "reads": load?.reads as Any, "writes": load?.writes as Any, "findings": load?.findings as Any,
+      "graph": graph as Any, "guarantees": rows,
     ]
     return Mirror(self, children: members, displayStyle: .struct)
   }
 
   /// A line for each property that applies.
   /// - Parameter all: the verdicts of all sides, which set the scale.
-  func notes(among all: [ComparisonVerdict], isNarrow: Bool) -> [FigureNote] {
-    let isAboutIsolation = violation?.isAboutIsolation
-    let verdict: FigureText =
-      if let violation {
-        FigureText("✗ no: \(violation.name)", .bad)
-      } else if notChecked.isEmpty {
-        FigureText(
-          metrics.load?.findings?.isPartial == true ? "✓ yes, where checked" : "✓ yes", .good)
-      } else if Set(notChecked) == [Self.loadReason] {
-        FigureText("? load not checked", .dim)
-      } else {
-        FigureText("? not checked: " + notChecked.joined(separator: "; "), .warning)
-      }
-    var notes: [FigureNote] = []
-    if let load = metrics.load, load.sendsMessages {
-      notes.append(FigureNote("messages    ", Self.orderText(of: load)))
+  /// - Parameter hasCluster: whether some side is a cluster.
+  func notes(among all: [ComparisonVerdict], hasCluster: Bool, isNarrow: Bool) -> [FigureNote] {
+    // In a narrow column, only labels of equal length stay aligned.
+    func note(_ label: String, _ text: FigureText) -> FigureNote {
+      FigureNote(label + String(repeating: " ", count: max(0, 12 - label.count)), text)
     }
-    // The order of a load's messages is no test of linearizability.
-    let hasReads = metrics.load?.sendsMessages != true || count > 0
-    if hasReads, isAboutIsolation.map({ !$0 }) ?? (isCluster || !hasTransactions) {
-      notes.append(FigureNote("linearizable", verdict))
+    func isShown(_ guarantee: Guarantee) -> Bool {
+      if all.contains(where: { $0.judgment(of: guarantee)?.isViolated == true }) { return true }
+      if guarantee == .durability { return hasCluster || metrics.load != nil }
+      return guarantee != .staleness || judgment(of: .linearizability) == nil
     }
-    if all.contains(where: { $0.metrics.load?.staleReads ?? 0 > 0 }) {
-      notes.append(FigureNote("stale reads ", staleText))
+    var notes = rows.filter { isShown($0.guarantee) }.map { row in
+      note(
+        row.guarantee.row.label, row.guarantee == .durability ? "\(row.text)\(stepsText)" : row.text
+      )
     }
-    if isAboutIsolation ?? hasTransactions { notes.append(FigureNote("serializable", verdict)) }
     if hasTransactions {
       let aborted = FigureText("\(abortedCount) aborted", abortedCount > 0 ? .warning : .plain)
-      notes.append(FigureNote("transactions", "\(committedCount) committed, \(aborted)"))
+      notes.append(note("transactions", "\(committedCount) committed, \(aborted)"))
     }
-    // In a narrow column, only labels of equal length stay aligned.
-    if all.contains(where: { $0.isCluster || $0.metrics.load != nil || $0.metrics.goneCount > 0 }) {
-      notes.append(FigureNote("lost writes ", lossText))
+    if all.contains(where: { $0.deadlockCount > 0 }) {
+      notes.append(
+        note("deadlocks", FigureText("\(deadlockCount)", deadlockCount > 0 ? .bad : .plain)))
     }
     if metrics.load == nil {
       let text = "\(succeededCount) of \(counted(count, "statement"))"
-      notes.append(
-        FigureNote("succeeded   ", FigureText(text, succeededCount < count ? .warning : .plain)))
+      notes.append(note("succeeded", FigureText(text, succeededCount < count ? .warning : .plain)))
     }
     return notes + metrics.notes(among: all.map(\.metrics), isNarrow: isNarrow)
   }
 
-  private static func orderText(of load: LoadViewModel) -> FigureText {
-    let counts = [
-      (load.findings?.repeatedMessages ?? 0, "repeated"),
-      (load.findings?.reorderedMessages ?? 0, "reordered"),
-    ].filter { $0.0 > 0 }.map { "\($0) \($1)" }
-    guard counts.isEmpty else { return FigureText("✗ " + counts.joined(separator: ", "), .warning) }
-    return load.missingWrites == nil
-      ? FigureText("? not read yet", .dim) : FigureText("✓ in order", .good)
-  }
-
-  private var staleText: FigureText {
-    guard let findings = metrics.load?.findings, metrics.load?.staleReads != nil,
-      findings.checkedReads > 0
-    else { return FigureText("? not checked", .dim) }
-    guard findings.staleReads > 0 else { return FigureText("✓ none", .good) }
-    let age = LoadViewModel.text(findings.oldestStaleMilliseconds)
-    return FigureText("✗ \(findings.staleReads), up to \(age) old", .bad)
-  }
-
-  private var lossText: FigureText {
-    let load = metrics.load
-    let isRead = load?.missingWrites != nil && load?.unchecked == nil && count == 0
-    // A later write hides one that last-write-wins has discarded, and only stale reads remain.
-    let mayHide = load?.hasConflictingWriters == true && load?.staleReads ?? 0 > 0
-    let isExact = !mayHide && (isRead || metrics.isLostExact && !metrics.mayHaveConflicts)
-    guard metrics.goneCount > 0 else {
-      if mayHide, isRead { return FigureText("none at end") }
-      return isExact ? FigureText("✓ none", .good) : FigureText("? not all tracked", .dim)
-    }
-    var text = FigureText("✗ \(metrics.goneCount)\(isExact ? "" : "+") lost", .bad)
-    guard !lostSteps.isEmpty else { return text }
+  private var stepsText: FigureText {
+    guard !lostSteps.isEmpty else { return "" }
     let named = lostSteps.prefix(Self.lostStepCountMax).map { "\($0)" }
-    let list = (named + (named.count < metrics.goneCount ? ["…"] : [])).joined(separator: ", ")
-    text.append(" (\(named.count == 1 ? "step" : "steps") \(list))")
-    return text
-  }
-
-  private static func diagram(
-    of witness: [RecordedTransaction], among transactions: [RecordedTransaction],
-    _ operations: [RecordedOperation]
-  ) -> SpaceTimeDiagram {
-    let (start, end) = (witness.map(\.start).min() ?? 0, witness.map(\.end).max() ?? 0)
-    let between = transactions.filter { other in
-      other.last.kind == .statement && other.end > start && other.start < end
-        && !witness.contains { $0.start == other.start }
-    }
-    let shown = witness + between.suffix(max(0, intervalCountMax - witness.count))
-    let intervals: [SpaceTimeDiagram.Interval] = shown.enumerated().map { index, transaction in
-      var interval = SpaceTimeDiagram.Interval(
-        client: transaction.last.client, start: transaction.start, end: transaction.end,
-        label: label(of: transaction.last), isWitness: index < witness.count)
-      guard transaction.isExplicit else { return interval }
-      interval.statements = transaction.operations.map {
-        let hasWaited = $0.completion?.step != $0.step
-        return .init(time: $0.time, label: $0.verb + (hasWaited ? " waits" : ""))
-      }
-      return interval
-    }
-    let steps = witness.flatMap { $0.isExplicit ? $0.operations.dropFirst().dropLast() : [$0.last] }
-    var diagram = SpaceTimeDiagram(
-      intervals,
-      notes: steps.sorted { $0.time < $1.time }.map { operation in
-        let client = FigureText(operation.client + ">", .participant(operation.client))
-        return FigureNote(
-          "step \(operation.step)",
-          "\(client) \(operation.shownLine) → \(operation.summary, .accent)")
-      })
-    let faults = operations.filter(\.isFault)
-    // A write that nothing reads can be destroyed by the fault after it.
-    let later = faults.filter { $0.time > end }.prefix(witness.count == 1 ? 1 : 0)
-    let during = faults.filter { $0.time > start && $0.time < end }
-    // The last fault before the witness is usually its cause.
-    let earlier = faults.filter { $0.time < start }.suffix(1)
-    diagram.faults = (Array(earlier) + during + Array(later)).suffix(faultCountMax).map {
-      SpaceTimeDiagram.Point(time: $0.time, label: String($0.shownLine.trimmingPrefix("\\")))
-    }
-    return diagram
-  }
-
-  private static func label(of operation: RecordedOperation) -> String {
-    let (verb, summary) = (operation.verb, operation.summary)
-    let text = operation.hasPassword || operation.line.count > 20 ? verb : operation.line
-    let isTag = summary == "OK" || summary.lowercased().hasPrefix(verb.lowercased())
-    return isTag ? text : "\(text) → \(summary)"
+    let list = (named + (named.count < lostSteps.count ? ["…"] : [])).joined(separator: ", ")
+    return FigureText(" (\(named.count == 1 ? "step" : "steps") \(list))")
   }
 }

@@ -88,6 +88,7 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   var impliedClusters: [String]
   /// Whether a load was running on the user's own data when the comparison began.
   var omitsLoad: Bool
+  var hasCluster: Bool
   /// The number of columns that the strips share.
   var width: Int
 
@@ -103,28 +104,23 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   var playback: Playback? { frames.isEmpty ? nil : Playback("compare", frames: frames) }
 
   var claim: Claim? {
-    let tradeOffs = zip(settings, verdicts).compactMap { setting, verdict in
-      TradeOff(verdict.metrics, among: verdicts.map(\.metrics)).text.map {
-        setting.contains(";") ? "\"\(setting)\" \($0)" : "\(setting) \($0)"
-      }
-    }
     var caveats = differingStep.map { ["the results of step \($0) differ"] } ?? []
-    if !verdicts.allSatisfy(\.metrics.countsAllLosses) {
-      caveats.append("not all losses are tracked")
+    if verdicts.contains(where: { $0.judgment(of: .durability)?.reason != nil }) {
+      caveats.append("losses were not checked")
     }
     if !settingNotices.isEmpty { caveats.append("a setting has a notice") }
-    if hasLoad, !tradeOffs.isEmpty {
-      return Claim((tradeOffs + caveats).joined(separator: "; "), .observation)
+    let conclusion = Conclusion(settings: settings, verdicts: verdicts)
+    if let text = conclusion.text(caveats: hasLoad ? caveats : []) {
+      return Claim(text, .observation)
     }
-    let violations = zip(settings, verdicts).compactMap { setting, verdict in
-      verdict.violation.map { "\($0.name) under \(setting): \($0.explanation)" }
-    }
-    if !violations.isEmpty { return Claim(violations.joined(separator: "; "), .observation) }
     if hasLoad, verdicts.allSatisfy({ $0.metrics.load?.acknowledged ?? 0 > 0 }) {
       let tie = "availability and latency are alike, but \(caveats.inProse)"
       return Claim(caveats.isEmpty ? "no side was ahead in this run" : tie, .observation)
     }
-    guard !steps.isEmpty, !hasLoad else { return nil }
+    guard !hasLoad else { return nil }
+    guard !steps.isEmpty else {
+      return differingStep.map { Claim("the results of step \($0) differ", .observation) }
+    }
     guard let first = steps.first(where: \.isDifferent) else {
       return Claim("every setting gives the same results", .observation)
     }
@@ -199,7 +195,8 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     if !states.isEmpty, !isUnderStrips { parts.append(.columns(states)) }
     if !parts.isEmpty, !isUnderStrips { parts.append(.text("")) }
     let rows = verdicts.indices.map { side -> [Figure] in
-      let notes = Figure.notes(verdicts[side].notes(among: verdicts, isNarrow: isNarrow))
+      let notes = Figure.notes(
+        verdicts[side].notes(among: verdicts, hasCluster: hasCluster, isNarrow: isNarrow))
       if isUnderStrips { return [name(of: side), chart(of: side), .text(""), notes] }
       return namesSides ? [name(of: side), notes] : [notes]
     }
@@ -209,23 +206,35 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
       ? [.columns(rows.map(Figure.stack))]
       : rows[0].indices.map { part in .columns(rows.map { $0[part] }) }
     if isUnderStrips { parts.append(.notes(loadNotes)) }
-    let omitsWitness = !showsWitness && verdicts.contains { $0.violation?.diagram != nil }
-    for (index, verdict) in verdicts.enumerated() where showsWitness {
-      let diagram = verdict.violation?.diagram?.figure
-      // The steps of a diagram give the reasons for the edges.
-      let figures = [diagram, verdict.graph?.figure(listsEdges: diagram == nil)].compactMap(\.self)
-      guard !figures.isEmpty else { continue }
-      let name =
-        verdict.violation.map { FigureText("✗ \($0.name)", .bad) }
-        ?? FigureText("✓ no cycle", .good)
-      parts += [.text(""), .notes([FigureNote("", "\(name) under \(title(of: index))")])] + figures
-    }
+    let omitsWitness = !showsWitness && verdicts.contains { !$0.violations.isEmpty }
+    if showsWitness { parts += verdicts.indices.flatMap(witnesses) }
     return .panel(
       Figure.Panel(
         title: "compare", subject: settings.joined(separator: " vs "),
         facts: omitsWitness ? ["\\compare shows the witness"] : [], body: .stack(parts),
         claim: claim))
   }
+
+  /// One witness for each kind of anomaly, or else the graph that shows a serial order.
+  private func witnesses(of side: Int) -> [Figure] {
+    let (verdict, name) = (verdicts[side], FigureText(shortNames[side], .accent))
+    guard !verdict.violations.isEmpty else {
+      guard let graph = verdict.graph else { return [] }
+      let heading = FigureNote("", "\("no cycle", .good) under \(name)")
+      return [.text(""), .notes([heading]), graph.figure(listsEdges: true)]
+    }
+    let cyclic = verdict.violations.first(where: \.isAboutIsolation)
+    return verdict.violations.flatMap { violation -> [Figure] in
+      let heading: FigureText =
+        "\("✗ " + violation.name, .bad) under \(name): \(violation.explanation)"
+      // The steps of a diagram give the reasons for the edges.
+      let graph = violation == cyclic ? verdict.graph?.figure(listsEdges: false) : nil
+      return [.text(""), .notes([FigureNote("", heading)])]
+        + [violation.diagram?.figure, graph].compactMap(\.self)
+    }
+  }
+
+  private var shortNames: [String] { Conclusion.names(of: settings) }
 
   /// The charts' scale, each side's witness and last error, and what the loads did not test.
   private var loadNotes: [FigureNote] {
@@ -234,12 +243,15 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     for (side, verdict) in verdicts.enumerated() {
       guard let load = verdict.metrics.load else { continue }
       let error = load.failed > 0 ? load.lastError?.prefix { !$0.isNewline }.prefix(120) : nil
-      let own = [
-        load.findings?.witness.map { FigureText($0) },
-        load.poolLimit.map { FigureText($0, .warning) },
-        error.map { FigureText("last error: \($0)", .dim) },
-      ]
-      for case let text? in own { texts.append("\(title(of: side)): \(text)") }
+      let witnesses = verdict.anomalies.filter { found in
+        !verdict.violations.contains { $0.explanation == found.witness }
+      }
+      let own =
+        witnesses.map { FigureText($0.witness) } + [
+          load.poolLimit.map { FigureText($0, .warning) },
+          error.map { FigureText("last error: \($0)", .dim) },
+        ]
+      for case let text? in own { texts.append("\(shortNames[side], .accent): \(text)") }
     }
     if loads.contains(where: \.hasRemoteWriters) {
       texts.append(FigureText("not tested: clients in other regions", .dim))

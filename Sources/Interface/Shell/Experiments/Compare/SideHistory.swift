@@ -1,118 +1,124 @@
-import Experiments
 import EngineAPI
+import Experiments
 import Simulation
+import Workbench
 
-/// The operations of one side. Those that were undone are kept, because they can be redone.
+/// The operations of one side: the lines of its log whose steps are in effect.
+///
+///     log:       SET a 1 ── ok ── DEL a ── 1 ── GET a ── "1"       after `\back`, and a read
+///     selected:  SET a 1 ── ok ──────────────── GET a ── "1"       `\forward` selects DEL instead
+///
+/// Invariant: ``operations`` can be computed again from the log and the timeline.
 struct SideHistory {
-  private static let branchCountMax = 64
-
-  private var all: [RecordedOperation] = []
-  /// Earlier values of `all` that ended in undone operations. A read after going back starts a new
-  /// branch, and `\forward` returns to the old one.
-  private var branches: [(operations: [RecordedOperation], newestUndoStep: UInt64)] = []
-  /// The sessions that commands have closed, by the time of the operation.
-  private var closings: [Int: ComparedCommand.Closing] = [:]
-  private var appliedCount = 0
-  /// The highest step number that the side's undo history has had.
-  private var newestUndoStep: UInt64 = 0
+  private let log: SittingLog
+  /// By the index of a line in the log.
+  private var isSelected: [Bool] = []
+  /// The newest step of the side's undo history when the lines were selected.
+  private var undoStep: UInt64 = 0
+  private var clusterMilliseconds: Int64 = 0
+  private(set) var operations: [RecordedOperation] = []
+  /// The commands among them, by the time of their operation.
+  private(set) var commands: [Int: CommandFacts] = [:]
   /// The newest logical timestamp.
   private(set) var time = 0
-  private var clusterMilliseconds: Int64 = 0
   /// A counter that changes whenever ``operations`` does.
   private(set) var revision = 0
 
+  init(_ log: SittingLog) {
+    self.log = log
+    log.keepAllLines()
+  }
+
   /// The number of the last step that is in effect.
-  var stepCount: Int { all[..<appliedCount].last { $0.step > 0 }?.step ?? 0 }
+  var stepCount: Int { operations.last { $0.step > 0 }?.step ?? 0 }
 
   /// The cluster time that the newest operation took.
-  var lastLatency: Tick? { all[..<appliedCount].last?.completion?.latencyNanoseconds }
+  var lastLatency: Tick? { operations.last?.completion?.latencyNanoseconds }
 
-  /// The operations that are in effect.
-  var operations: [RecordedOperation] {
-    guard appliedCount < all.count else { return all }
-    let stepCount = stepCount
-    return all[..<appliedCount].map { operation in
-      var operation = operation
-      if operation.completion?.step ?? 0 > stepCount { operation.completion = nil }
-      return operation
-    }
-  }
+  /// The commands that do more than let time pass, or start or stop a load.
+  var faults: [RecordedOperation] { operations.filter { commands[$0.time]?.disturbs == true } }
 
-  mutating func noteNewest(_ undoStep: UInt64) { newestUndoStep = max(newestUndoStep, undoStep) }
-
-  mutating func append(_ operation: RecordedOperation) {
-    leaveBranch()
+  mutating func begin(_ operation: RecordedOperation, as command: CommandFacts?) {
+    var operation = operation
     time += 1
-    all.append(operation)
-    all[all.count - 1].time = time
-    appliedCount = all.count
-    revision += 1
-    noteNewest(operation.undoStep)
-  }
-
-  /// Notes that the newest operation has closed sessions.
-  mutating func noteClosing(_ closing: ComparedCommand.Closing) {
-    if let time = all.last?.time { closings[time] = closing }
+    operation.time = time
+    var line = SittingLine(command == nil ? .statement : .command, operation.shownLine)
+    line.command = command
+    line.observation = .began(operation)
+    write(line)
   }
 
   /// - Parameter session: nil for the newest operation.
   mutating func complete(
     _ completion: RecordedOperation.Completion, in session: String?, clusterMilliseconds now: Int64
   ) {
-    let index = all[..<appliedCount].lastIndex {
+    let waiting = operations.last {
       $0.completion == nil && (session == nil || $0.session == session)
     }
-    guard let index else { return }
+    guard var operation = waiting else { return }
+    var completion = completion
     time += 1
-    revision += 1
-    all[index].completion = completion
-    all[index].completion?.time = time
-    guard all[index].kind == .statement, !all[index].wasDisrupted else { return }
-    all[index].completion?.clusterMilliseconds = max(0, now - clusterMilliseconds)
-    clusterMilliseconds = now
+    completion.time = time
+    operation.completion = completion
+    if operation.kind == .statement, !operation.wasDisrupted {
+      completion.clusterMilliseconds = max(0, now - clusterMilliseconds)
+      clusterMilliseconds = now
+    }
+    var line = SittingLine(.result, "")
+    line.observation = .ended(time: operation.time, completion)
+    write(line)
   }
 
-  /// - Parameter undoStep: the newest step of the side's undo history now.
+  /// Selects the lines again, if the side has moved through time.
   /// - Returns: whether operations were undone.
-  mutating func follow(_ undoStep: UInt64) -> Bool {
-    guard undoStep <= newestUndoStep else {
-      // Cluster time has advanced.
-      leaveBranch()
-      newestUndoStep = undoStep
-      return false
-    }
-    func lastStep(of operations: [RecordedOperation]) -> UInt64 {
-      operations.last { $0.undoStep <= undoStep }?.undoStep ?? 0
-    }
-    let branch = branches.filter { undoStep <= $0.newestUndoStep }.map(\.operations)
-      .max { lastStep(of: $0) < lastStep(of: $1) }
-    var hasLeft = false
-    if let branch, lastStep(of: branch) > lastStep(of: all) {
-      all = branch
-      hasLeft = true
-    }
-    let count = all.firstIndex { $0.undoStep > undoStep } ?? all.count
-    guard hasLeft || count != appliedCount else { return false }
-    let wasUndone = hasLeft || count < appliedCount
-    appliedCount = count
-    revision += 1
+  mutating func followTimeline() -> Bool {
+    guard case let newest = log.workbench.newestUndoStep, newest != undoStep else { return false }
+    undoStep = newest
+    let lines = log.lines?.prefix(isSelected.count) ?? []
+    let applied = log.workbench.timeline.areApplied(lines.map(\.steps.lowerBound))
+    let selection = zip(applied, isSelected).map { $0 ?? $1 }
+    guard selection != isSelected else { return false }
+    let wasUndone = zip(isSelected, selection).contains { $0 && !$1 }
+    isSelected = selection
+    operations = []
+    commands = [:]
     clusterMilliseconds = 0
+    for (line, isSelected) in zip(lines, selection) where isSelected { read(line) }
+    revision += 1
     return wasUndone
   }
 
-  private mutating func leaveBranch() {
-    guard appliedCount < all.count else { return }
-    branches = (branches + [(all, newestUndoStep)]).suffix(Self.branchCountMax)
-    all = operations
+  private mutating func write(_ line: SittingLine) {
+    var line = line
+    undoStep = log.workbench.newestUndoStep
+    line.steps = undoStep..<undoStep + 1
+    // Lines without an observation, such as those of played time, are never read.
+    isSelected += repeatElement(false, count: (log.lines?.count ?? 0) - isSelected.count) + [true]
+    log.append(line)
+    assert(isSelected.count == log.lines?.count, "the log keeps every line")
+    read(line)
+    revision += 1
+  }
+
+  private mutating func read(_ line: SittingLine) {
+    switch line.observation {
+    case .began(let operation):
+      operations.append(operation)
+      commands[operation.time] = line.command
+    case .ended(let time, let completion):
+      guard let index = operations.lastIndex(where: { $0.time == time }) else { return }
+      operations[index].completion = completion
+    case nil: break
+    }
   }
 
   /// Whether a session has run a statement since it last connected.
   func hasUsed(_ session: String, of family: Int) -> Bool {
-    for operation in all[..<appliedCount].reversed() where operation.family == family {
+    for operation in operations.reversed() where operation.family == family {
       if operation.kind == .statement, operation.step > 0, operation.session == session {
         return true
       }
-      switch closings[operation.time] {
+      switch commands[operation.time]?.closes {
       case .all?: return false
       case .session(let name)? where name ?? operation.session == session: return false
       default: continue

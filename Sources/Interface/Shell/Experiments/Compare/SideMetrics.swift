@@ -3,8 +3,8 @@ import Experiments
 import Simulation
 import Topologies
 
-/// The availability, latency and lost writes of one side. Under a load, the first two describe the
-/// load's requests, and otherwise the typed statements.
+/// The availability and latency of one side. Under a load, they describe the load's requests, and
+/// otherwise the typed statements.
 struct SideMetrics: Equatable, Sendable {
   private static let barColumns = 6
   /// A few hops on the local network differ by less. Their delay is a constant of Loupe's, and so
@@ -18,20 +18,16 @@ struct SideMetrics: Equatable, Sendable {
   private(set) var availability: Double?
   /// A load's median, or the mean of the statements that succeeded in a cluster.
   private(set) var latencyMilliseconds: Double?
-  /// The acknowledged writes that a crash or a failover has destroyed.
-  var lostCount = 0
-  /// False if more writes may have been lost.
-  var isLostExact = true
-  /// Further writes that a final read did not find.
-  var discardedCount = 0
-  /// Whether a write may have discarded another one unnoticed.
-  var mayHaveConflicts = false
-  private(set) var load: LoadViewModel?
+  let load: LoadViewModel?
 
-  init() {}
-
-  init(_ statements: [RecordedOperation], lostCount: Int) {
-    self.lostCount = lostCount
+  init(_ statements: [RecordedOperation], load: LoadViewModel?) {
+    self.load = load
+    if let load {
+      latencyMilliseconds = load.acknowledged > 0 ? load.p50Milliseconds : nil
+      let shares = kinds.compactMap(\.requests.availability)
+      availability = shares.isEmpty ? nil : shares.reduce(0, +) / Double(shares.count)
+      return
+    }
     let results = statements.compactMap(\.completion)
     let succeeded = results.filter { $0.disposition == .succeeded }
     if !results.isEmpty { availability = Double(succeeded.count) / Double(results.count) }
@@ -39,22 +35,6 @@ struct SideMetrics: Equatable, Sendable {
     guard !latencies.isEmpty else { return }
     latencyMilliseconds = Ticks.inMilliseconds(latencies.reduce(0, +) / latencies.count)
   }
-
-  mutating func add(_ load: LoadViewModel) {
-    self.load = load
-    lostCount += load.lost
-    discardedCount += load.lostCount - load.lost
-    latencyMilliseconds = load.acknowledged > 0 ? load.p50Milliseconds : nil
-    isLostExact = isLostExact && load.isLostExact
-    mayHaveConflicts = mayHaveConflicts || load.hasConflictingWriters && !load.countsAllLosses
-    let shares = kinds.compactMap(\.requests.availability)
-    availability = shares.isEmpty ? nil : shares.reduce(0, +) / Double(shares.count)
-  }
-
-  /// The acknowledged writes that are known to be gone.
-  var goneCount: Int { lostCount + discardedCount }
-
-  var countsAllLosses: Bool { load?.countsAllLosses == true && !mayHaveConflicts }
 
   /// The load's requests, under their plural noun.
   var kinds: [(noun: String, requests: LoadSummary)] {

@@ -2,7 +2,8 @@ import EngineAPI
 import Experiments
 import Topologies
 
-/// What one side of a comparison under a load got, and what it paid, beside the other sides.
+/// What one side of a comparison got, and what it paid, beside the other sides. Anomalies come
+/// first, then availability, then latency.
 struct TradeOff {
   /// A p99 latency that exceeds another side's by less is no stall.
   private static let stallMillisecondsMin = 100.0
@@ -11,28 +12,84 @@ struct TradeOff {
   private let all: [SideMetrics]
   private var gains: [String] = []
   private var costs: [String] = []
+  let anomalyCount: Int
 
-  init(_ own: SideMetrics, among all: [SideMetrics]) {
-    (self.own, self.all) = (own, all)
-    weighAvailability()
-    weighLatency()
-    weighCount(
-      own.countsAllLosses || own.goneCount == 0 ? "lost" : "lost at least", "write",
-      of: { $0.goneCount }, isChecked: own.countsAllLosses)
-    weighCount(
-      "had", "stale read", of: { $0.load?.staleReads },
-      isChecked: own.load?.reads?.acknowledged ?? 0 > 0)
-    weighCount(
-      "had", "non-monotonic read", of: { $0.load?.findings?.nonMonotonicReads }, isChecked: false)
-    weighCount("repeated", "message", of: { $0.load?.findings?.repeatedMessages }, isChecked: false)
-    weighCount(
-      "reordered", "message", of: { $0.load?.findings?.reorderedMessages }, isChecked: false)
+  init(_ verdict: ComparisonVerdict, among verdicts: [ComparisonVerdict]) {
+    own = verdict.metrics
+    all = verdicts.map(\.metrics)
+    anomalyCount = verdict.anomalies.count
+    weighAnomalies(of: verdict, among: verdicts)
+    if verdict.deadlockCount > 0 {
+      costs.append("had \(counted(verdict.deadlockCount, "deadlock"))")
+    }
+    guard own.load == nil else {
+      weighAvailability()
+      weighLatency()
+      return
+    }
+    weighStatements(of: verdict, among: verdicts)
   }
 
-  /// Such as `had the fastest writes, but lost 3 writes`; nil if the side does not stand out.
-  var text: String? {
-    let clauses = [gains, costs].filter { !$0.isEmpty }.map(\.inProse)
+  /// Such as `had faster writes, but lost 3 writes`; nil if the side does not stand out.
+  /// - Parameter countMax: the most gains, and the most costs.
+  func text(countMax: Int) -> String? {
+    let clauses = [gains, costs].filter { !$0.isEmpty }.map { all in
+      let kept = Array(all.prefix(countMax))
+      // The verb is not repeated.
+      return kept.indices.map { index in
+        let isRepeated = index > 0 && kept[index - 1...index].allSatisfy { $0.hasPrefix("had ") }
+        return isRepeated ? String(kept[index].dropFirst(4)) : kept[index]
+      }.inProse
+    }
     return clauses.isEmpty ? nil : clauses.joined(separator: ", but ")
+  }
+
+  /// The kinds of anomaly that set the sides apart come before those that all of them have.
+  private mutating func weighAnomalies(
+    of verdict: ComparisonVerdict, among all: [ComparisonVerdict]
+  ) {
+    func isCommon(_ anomaly: Anomaly) -> Bool {
+      all.allSatisfy { $0.anomalies.contains { $0.name == anomaly.name } }
+    }
+    let found = verdict.anomalies
+    costs = (found.filter { !isCommon($0) } + found.filter(isCommon)).map(Self.clause)
+    // A side has avoided an anomaly only if the same guarantee was checked there.
+    let avoided = all.flatMap(\.rows).filter { row in
+      row.judgment.isViolated && verdict.judgment(of: row.guarantee)?.evidence != nil
+    }
+    guard !avoided.isEmpty else { return }
+    if verdict.rows.allSatisfy({ $0.judgment.evidence != nil }) {
+      return gains = ["had no anomaly"]
+    }
+    let names = avoided.flatMap(\.judgment.anomalies).map(\.name)
+    if let name = names.first(where: { name in !found.contains { $0.name == name } }) {
+      gains = [name == Anomaly.lostWrite ? "lost no writes" : "had no \(name)s"]
+    }
+  }
+
+  private static func clause(for anomaly: Anomaly) -> String {
+    let words = anomaly.name.split(separator: " ")
+    guard let count = anomaly.count else {
+      return "had \(words.last == "skew" ? "" : "a ")\(anomaly.name)"
+    }
+    // A lost update is a term of its own.
+    guard words.count == 2, words[0] == "lost", anomaly.name != Anomaly.lostUpdate else {
+      return "had \(anomaly.summary)"
+    }
+    return "lost \(anomaly.isCountExact ? "" : "at least ")\(counted(count, String(words[1])))"
+  }
+
+  private mutating func weighStatements(of own: ComparisonVerdict, among all: [ComparisonVerdict]) {
+    let failedCount = own.count - own.succeededCount
+    if all.contains(where: { $0.abortedCount < own.abortedCount }) {
+      costs.append("aborted \(counted(own.abortedCount, "transaction"))")
+    } else if all.contains(where: { $0.count - $0.succeededCount < failedCount }) {
+      costs.append("completed only \(own.succeededCount) of \(counted(own.count, "statement"))")
+    } else if let latency = own.metrics.latencyMilliseconds,
+      all.contains(where: { SideMetrics.isClearly($0.metrics.latencyMilliseconds, below: latency) })
+    {
+      costs.append("took \(LoadViewModel.text(latency)) per statement")
+    }
   }
 
   private mutating func weighAvailability() {
@@ -70,17 +127,5 @@ struct TradeOff {
     }
     if !times.isEmpty { costs.append("took \(times.inProse)") }
     if !faster.isEmpty { gains.append("had faster \(faster.inProse)") }
-  }
-
-  /// - Parameter isChecked: whether a count of zero is a finding.
-  private mutating func weighCount(
-    _ verb: String, _ noun: String, of count: (SideMetrics) -> Int?, isChecked: Bool
-  ) {
-    guard let number = count(own) else { return }
-    if number > 0 {
-      costs.append("\(verb) \(counted(number, noun))")
-    } else if isChecked, all.contains(where: { count($0) ?? 0 > 0 }) {
-      gains.append("\(verb) no \(noun)s")
-    }
   }
 }

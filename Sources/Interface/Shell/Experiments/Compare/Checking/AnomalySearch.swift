@@ -17,10 +17,13 @@ struct AnomalySearch {
     /// The step whose result is impossible.
     var step: Int
     var isAboutIsolation = true
+    /// The ``RecordedOperation/time`` of each impossible result.
+    var times: [Int] = []
+
+    /// The write that a read has missed.
+    var missedWrite: RecordedTransaction? { isAboutIsolation ? nil : witness.first }
   }
 
-  static let lostWrite = "lost write"
-  static let staleRead = "stale read"
   private static let pairCountMax = 8
   private static let writeCountMax = 24
 
@@ -74,7 +77,7 @@ struct AnomalySearch {
     let (open, second) = later.isExplicit ? (later, earlier) : (earlier, later)
     if try SerialRun(context, after: prefix).reference.hasWriteConflict(open, second) {
       return anomaly(
-        "lost update",
+        Experiments.Anomaly.lostUpdate,
         "\(other) read at step \(missed.step), then overwrote a change by \(one) that it had not "
           + "seen")
     }
@@ -118,7 +121,6 @@ struct AnomalySearch {
   private func anomaly(missing index: Int) -> Anomaly {
     let (write, read) = (deadEnd.prefix[index], deadEnd.operation)
     let later = deadEnd.prefix[(index + 1)...]
-    let isAfterCrash = later.contains { $0.last.words.first == "crash" }
     let isAcknowledged = write.status == .committed
     // The search orders an indeterminate write just before the first read that needs it.
     let observer = isAcknowledged ? nil : later.first { $0.status == .committed }
@@ -126,7 +128,7 @@ struct AnomalySearch {
       observer.map { "the write of step \(write.last.step), which step \($0.last.step) had seen" }
       ?? "the write that was \(isAcknowledged ? "acknowledged" : "sent") at step \(write.last.step)"
     return Anomaly(
-      name: isAfterCrash ? Self.lostWrite : Self.staleRead,
+      name: observer == nil ? Experiments.Anomaly.staleRead : Experiments.Anomaly.nonMonotonicRead,
       explanation: "step \(read.step) returned \(read.summary), which misses \(reason)",
       witness: [write] + (observer.map { [$0] } ?? []) + [deadEnd.transaction], step: read.step,
       isAboutIsolation: false)

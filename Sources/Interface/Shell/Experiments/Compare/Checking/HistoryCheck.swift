@@ -8,11 +8,14 @@ import EngineAPI
 /// Invariants:
 /// 1. A violation always has a witness. A result that only differs is reported as not checked.
 /// 2. A transaction that fits the order so far costs one run on the reference.
+/// 3. An impossible result is exempt from then on, so that it hides no later anomaly.
 final class HistoryCheck {
   /// The number of reference variants. A random two-way choice agrees in all of them once in 4,096
   /// cases.
   private static let variantCountMax = 12
   private static let unexplainedCountMax = 3
+  /// Each one costs a search, and a lost write makes all later reads of it impossible.
+  private static let impossibleCountMax = 8
   private static let partialWords: Set<Substring> = ["limit", "findone", "fetch", "scan"]
 
   private var context: SerialRun.Context
@@ -20,12 +23,20 @@ final class HistoryCheck {
   private var run: SerialRun?
   private var checkedCount = 0
   private var isFinished = false
-  private(set) var anomaly: AnomalySearch.Anomaly?
-  /// The operation with the impossible result.
-  private var anomalyTime: Int?
+  private(set) var anomalies: [AnomalySearch.Anomaly] = []
+  private var impossibleCount = 0
   private var cachedGraph: (starts: Set<Int>, graph: SerializationGraph?) = ([], nil)
   /// Why parts of the history could not be checked.
   private(set) var reasons: [String] = []
+  /// The steps that one node cannot run, and whose results are therefore not compared.
+  private var skippedSteps: [Int] = []
+
+  var anomaly: AnomalySearch.Anomaly? { anomalies.first }
+  var origin: ReferenceEngine.Origin { context.origin }
+  /// The serial order that has been found so far.
+  var order: [RecordedTransaction] { run?.transactions ?? [] }
+  /// Those of its transactions that change data on the reference.
+  var writers: [RecordedTransaction] { run?.writers ?? [] }
 
   /// - Parameter origin: the state before the history, without faults.
   init(origin: ReferenceEngine.Origin, isSharded: Bool) {
@@ -35,8 +46,14 @@ final class HistoryCheck {
   /// Discards all state, because the history has become shorter.
   func reset() {
     context = SerialRun.Context(origin: context.origin)
-    (run, checkedCount, isFinished, anomaly, reasons) = (nil, 0, false, nil, [])
-    (anomalyTime, cachedGraph) = (nil, ([], nil))
+    run = nil
+    checkedCount = 0
+    impossibleCount = 0
+    isFinished = false
+    anomalies = []
+    reasons = []
+    skippedSteps = []
+    cachedGraph = ([], nil)
   }
 
   /// - Parameter transactions: those of the last call, followed by new ones.
@@ -44,6 +61,9 @@ final class HistoryCheck {
     while !isFinished, checkedCount < transactions.count {
       checkedCount += 1
       context.resetLimits()
+      // A side's setting is no part of the experiment, and one node may not know it.
+      let setting = transactions[checkedCount - 1].operations.filter { $0.step == 0 }
+      if context.origin.isIdeal { context.exempt.formUnion(setting.map(\.time)) }
       do throws(EngineError) { try check(lastOf: transactions.prefix(checkedCount)) } catch {
         isFinished = true
         reasons.append("at step \(transactions[checkedCount - 1].last.step), \(error.message)")
@@ -51,17 +71,24 @@ final class HistoryCheck {
     }
   }
 
-  /// Whether a result is also wrong after all of these transactions.
-  func isWrong(_ reader: RecordedTransaction, after transactions: [RecordedTransaction]) -> Bool {
-    let fresh = SerialRun.Context(origin: context.origin)
-    fresh.resetLimits()
-    let committed = transactions.filter { $0.status == .committed }
-    return (try? SerialRun(fresh, after: committed).run(reader))?.isEmpty == false
+  /// What has been compared so far, without the anomalies.
+  func evidence(in transactions: [RecordedTransaction]) -> Check {
+    var check = Check(.serialOrder, of: "statement")
+    let committed = transactions.prefix(checkedCount).filter { $0.status == .committed }
+    check.examine(
+      committed.flatMap(\.operations).count {
+        $0.kind == .statement && !$0.wasRejected && !$0.wasDisrupted
+          && !context.exempt.contains($0.time)
+      })
+    for step in skippedSteps { check.skip("step \(step)") }
+    for reason in reasons { check.withhold(because: reason) }
+    return check
   }
 
   /// The graph of the anomaly's witness, or else of the last transactions that overlapped.
   func graph(of transactions: [RecordedTransaction]) -> SerializationGraph? {
-    guard anomaly?.isAboutIsolation ?? reasons.isEmpty else { return nil }
+    let anomaly = anomalies.first(where: \.isAboutIsolation)
+    guard anomaly != nil || anomalies.isEmpty && reasons.isEmpty else { return nil }
     let committed = transactions.prefix(checkedCount).filter { $0.status == .committed }
     let statements = committed.filter { $0.last.kind == .statement }
     var group = anomaly?.witness ?? []
@@ -82,7 +109,7 @@ final class HistoryCheck {
     let prefix = committed.filter { $0.end < starts.max() ?? 0 && !starts.contains($0.start) }
     let fresh = SerialRun.Context(origin: context.origin)
     fresh.resetLimits()
-    fresh.exempt = context.exempt.subtracting(anomalyTime.map { [$0] } ?? [])
+    fresh.exempt = context.exempt.subtracting(anomaly?.times ?? [])
     let graph = try? SerializationGraph.of(group.sorted { $0.end < $1.end }, after: prefix, fresh)
     // The graph explains the verdict, and never replaces it.
     cachedGraph = (starts, graph?.cycle.isEmpty == (anomaly == nil) ? graph : nil)
@@ -115,6 +142,8 @@ final class HistoryCheck {
     guard try varied.run(deadEnd.transaction).contains(where: { $0.time == operation.time }) else {
       return
     }
+    if try isRightInNewSession(deadEnd, in: transactions) { return }
+    if try isClusterCommand(deadEnd) { return skippedSteps.append(operation.step) }
     if let user = transactions.flatMap(\.operations).first(where: usesGeneratedValue) {
       isFinished = true
       return reasons.append("step \(user.step) uses a value that one side generated")
@@ -125,16 +154,59 @@ final class HistoryCheck {
     {
       return reasons.append("step \(operation.step) may return any subset of the data")
     }
-    anomaly = try AnomalySearch(transactions: transactions, deadEnd: deadEnd, context: context)
-      .run()
-    if anomaly != nil {
-      (anomalyTime, cachedGraph) = (operation.time, ([], nil))
+    let search = AnomalySearch(transactions: transactions, deadEnd: deadEnd, context: context)
+    if let found = try search.run() {
+      add(found, at: operation)
     } else {
       reasons.append(
         "the result of step \(operation.step) differs from a single node's, but no missing write "
           + "explains it")
     }
-    isFinished = anomaly != nil || reasons.count >= Self.unexplainedCountMax
+    if impossibleCount == Self.impossibleCountMax {
+      reasons.append("the check ended at step \(operation.step)")
+    }
+    isFinished =
+      impossibleCount == Self.impossibleCountMax || reasons.count >= Self.unexplainedCountMax
+  }
+
+  /// Another wrong result of the same transactions is a part of the same anomaly.
+  private func add(_ found: AnomalySearch.Anomaly, at operation: RecordedOperation) {
+    impossibleCount += 1
+    cachedGraph = ([], nil)
+    let starts = Set(found.witness.map(\.start))
+    let known = anomalies.firstIndex {
+      $0.isAboutIsolation && found.isAboutIsolation
+        && starts.isSuperset(of: $0.witness.map(\.start))
+    }
+    if known == nil { anomalies.append(found) }
+    anomalies[known ?? anomalies.count - 1].times.append(operation.time)
+  }
+
+  /// Whether the client has reconnected, and the result is right without the state of its earlier
+  /// session, such as a temporary table.
+  private func isRightInNewSession(
+    _ deadEnd: OrderSearch.DeadEnd, in transactions: [RecordedTransaction]
+  ) throws(EngineError) -> Bool {
+    let own = deadEnd.operation
+    let reconnections = transactions.flatMap(\.operations).filter {
+      $0.session == own.session && $0.time <= own.time
+        && $0.completion?.status.hasReconnected == true
+    }
+    guard let time = reconnections.map(\.time).max() else { return false }
+    let prefix = deadEnd.prefix.map {
+      $0.last.session == own.session && $0.end < time ? $0.moved(to: "reference.earlier") : $0
+    }
+    return try !SerialRun(context, after: prefix).run(deadEnd.transaction)
+      .contains { $0.time == own.time }
+  }
+
+  /// Whether one node refuses a successful statement whatever its data, as it does `sh.status()`.
+  private func isClusterCommand(_ deadEnd: OrderSearch.DeadEnd) throws(EngineError) -> Bool {
+    guard !deadEnd.transaction.isExplicit, deadEnd.operation.completion?.failure == nil else {
+      return false
+    }
+    let reference = try SerialRun(context, after: deadEnd.prefix + [deadEnd.transaction]).reference
+    return [.unsupported, .syntax].contains(reference.lastFailure?.category)
   }
 
   private func usesGeneratedValue(_ operation: RecordedOperation) -> Bool {

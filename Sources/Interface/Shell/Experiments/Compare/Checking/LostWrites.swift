@@ -10,8 +10,6 @@ struct LostWrites {
   private var untrackedTime = 0
   /// By the operation's time: its writes in a cluster.
   var receipts: [Int: Topologies.WriteReceipt] = [:]
-  /// The times of the operations that were power failures.
-  var crashTimes: Set<Int> = []
   /// By the operation's time: the undo step at which a cluster lost its writes.
   private var lossSteps: [Int: UInt64] = [:]
   private var undoStep: UInt64 = 0
@@ -34,8 +32,8 @@ struct LostWrites {
   }
 
   /// - Returns: the ``RecordedOperation/time`` of each operation whose writes are gone.
-  mutating func times(in operations: [RecordedOperation], _ workbench: Workbench) -> Set<Int> {
-    let tracked = operations.filter { $0.time > untrackedTime && receipts[$0.time] != nil }
+  mutating func times(in history: SideHistory, _ workbench: Workbench) -> Set<Int> {
+    let tracked = history.operations.filter { $0.time > untrackedTime && receipts[$0.time] != nil }
     // One audit updates all receipts.
     if !tracked.isEmpty, let engine = workbench.engines.currentEngine as? ClusterEngine {
       engine.cluster.ledger.audit(engine.model)
@@ -45,28 +43,28 @@ struct LostWrites {
       lossSteps[operation.time] = receipts[operation.time]?.isLost == true ? step : nil
     }
     return Set(lossSteps.filter { $0.value <= undoStep }.keys).union(
-      unsyncedAtCrashes(operations))
+      unsyncedAtCrashes(in: history))
   }
 
   /// Whether a fault may have destroyed writes that are not tracked.
-  func mayMissLosses(in operations: [RecordedOperation], _ workbench: Workbench) -> Bool {
+  func mayMissLosses(in history: SideHistory, _ workbench: Workbench) -> Bool {
     let ledger = (workbench.engines.currentEngine as? ClusterEngine)?.cluster.ledger
     let isPartial =
       ledger?.hasUntrackedWrites == true
       || workbench.current.family?.support(LoadSupport.self)?.untracked != nil
     let end = isPartial ? .max : untrackedTime
-    return operations.contains(where: \.isFault)
-      && operations.contains { $0.time <= end && $0.step > 0 && receipts[$0.time] != nil }
+    return !history.faults.isEmpty
+      && history.operations.contains { $0.time <= end && $0.step > 0 && receipts[$0.time] != nil }
   }
 
   /// On one node, a crash loses the operations that have added log records since the last fsync.
-  private func unsyncedAtCrashes(_ operations: [RecordedOperation]) -> [Int] {
+  private func unsyncedAtCrashes(in history: SideHistory) -> [Int] {
     var (lost, unsynced, count) = ([Int](), [Int](), 0)
-    let ordered = operations.sorted { $0.completion?.time ?? 0 < $1.completion?.time ?? 0 }
+    let ordered = history.operations.sorted { $0.completion?.time ?? 0 < $1.completion?.time ?? 0 }
     for operation in ordered {
       guard let next = operation.completion?.unsyncedCount, next != count else { continue }
       if next < count {
-        if crashTimes.contains(operation.time) { lost += unsynced }
+        if history.commands[operation.time]?.cutsPower == true { lost += unsynced }
         unsynced = []
       }
       // A command that moves time can hide an fsync between a load's writes.
@@ -78,25 +76,5 @@ struct LostWrites {
       count = next
     }
     return lost
-  }
-
-  /// Names a lost write in the checker's result.
-  /// - Parameter found: the anomaly that the clients' results show.
-  static func anomaly(_ found: AnomalySearch.Anomaly?, lost: [RecordedTransaction])
-    -> AnomalySearch.Anomaly?
-  {
-    if var found {
-      if !found.isAboutIsolation, lost.contains(where: { $0.start == found.witness.first?.start }) {
-        found.name = AnomalySearch.lostWrite
-      }
-      return found
-    }
-    return lost.first.map { write in
-      AnomalySearch.Anomaly(
-        name: AnomalySearch.lostWrite,
-        explanation:
-          "step \(write.last.step) was acknowledged, but a failover or crash destroyed its write",
-        witness: [write], step: write.last.step, isAboutIsolation: false)
-    }
   }
 }

@@ -2,7 +2,7 @@ import EngineAPI
 import Experiments
 import Workbench
 
-/// How an operation is shown, and what a recorded command means.
+/// How an operation is shown.
 extension RecordedOperation {
   /// The statement on one line.
   var line: String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
@@ -12,9 +12,6 @@ extension RecordedOperation {
 
   /// The statement's first word, without any arguments.
   var verb: String { String(line.prefix { !" ;(".contains($0) }) }
-
-  /// Whether the operation is a command that does more than move time or start a load.
-  var isFault: Bool { text.hasPrefix("\\") && !["advance", "load"].contains(words.first) }
 
   /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }

@@ -62,6 +62,15 @@ struct RecordedTransaction {
     return ended.sorted { $0.end < $1.end }
   }
 
+  /// The same transaction, as another client's.
+  func moved(to session: String) -> RecordedTransaction {
+    var moved = operations
+    for index in moved.indices { moved[index].session = session }
+    return RecordedTransaction(moved.dropLast(), endingWith: moved[moved.count - 1])
+  }
+
+  func contains(anyOf times: Set<Int>) -> Bool { operations.contains { times.contains($0.time) } }
+
   func overlaps(_ other: RecordedTransaction) -> Bool { start < other.end && other.start < end }
 }
 

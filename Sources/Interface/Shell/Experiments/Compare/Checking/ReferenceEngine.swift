@@ -20,6 +20,11 @@ final class ReferenceEngine {
   private let console: Console
   private let variant: Int
   private var reseededFamilies: Set<Int> = []
+  private let isIdeal: Bool
+  /// By family: the ``changeCount`` after its last refresh.
+  private var refreshedCounts: [Int: Int] = [:]
+  /// The error of the last statement.
+  private(set) var lastFailure: EngineError?
   private var isSkewed = false
   private var sideClockMilliseconds: Int64
 
@@ -29,8 +34,11 @@ final class ReferenceEngine {
   struct Origin {
     let copy: Console.Copier
     let stopwatch: any TimeSource
+    /// Whether every write is visible at once, also in a family that delays that on one node.
+    let isIdeal: Bool
 
-    init(_ console: Console) throws(EngineError) {
+    init(_ console: Console, isIdeal: Bool = false) throws(EngineError) {
+      self.isIdeal = isIdeal
       copy = try console.copier()
       stopwatch = console.stopwatch
     }
@@ -39,6 +47,7 @@ final class ReferenceEngine {
   init(from origin: Origin, variant: Int) throws(EngineError) {
     console = try origin.copy(TextBuffer(), TextBuffer())
     self.variant = variant
+    isIdeal = origin.isIdeal
     sideClockMilliseconds = console.workbench.clock.nowMilliseconds
   }
 
@@ -54,6 +63,7 @@ final class ReferenceEngine {
       run(line, family: family, session: session)
       return [nil]
     }
+    try refresh(family)
     if variant > 0, reseededFamilies.insert(family).inserted {
       try workbench.engines.host(family).engine.reseed(StableHash.hash(UInt64(variant)))
     }
@@ -71,6 +81,25 @@ final class ReferenceEngine {
     let values = try run(transaction.operations[...], in: session, endingWith: transaction.last)
     try rollBack(session, of: family)
     return values.map { $0?.value }
+  }
+
+  /// The queries that read all stored data of a family, with the names of their tables or keys.
+  func dataQueries(of family: Int, named names: [String]) throws(EngineError)
+    -> [(name: String, text: String)]
+  {
+    try workbench.families[family].raceSupport.dataQueries(
+      of: try workbench.engines.host(family).engine, named: names)
+  }
+
+  /// Makes the writes so far visible. It comes before ``changeCount`` is read for a transaction,
+  /// because it must not make a read count as a write.
+  func refresh(_ family: Int) throws(EngineError) {
+    guard isIdeal, let text = workbench.families[family].shellSupport.refreshStatement,
+      refreshedCounts[family] != changeCount
+    else { return }
+    let session = try workbench.hostedSession(family: family, session: Self.spareSession)
+    HostedClient(session, on: workbench).submit(text)
+    refreshedCounts[family] = changeCount
   }
 
   /// Whether two transactions write the same item: the second then blocks or fails while the
@@ -114,14 +143,28 @@ final class ReferenceEngine {
       // The side ran the statement at some point within the cluster time that it took.
       let elapsed = variant > 0 ? operation.completion?.clusterMilliseconds ?? 0 : 0
       workbench.clock.advance(byMilliseconds: elapsed + Int64(variant) * Self.statementMilliseconds)
-      let result = HostedClient(hosted, on: workbench, files: console.files).submit(operation.text)
+      let result = submit(operation.text, in: hosted)
       workbench.clock.advance(byMilliseconds: elapsed)
       if workbench.interrupt.isSet { throw .interrupted() }
       if hosted.isWaiting { workbench.engines.cancelWait(of: hosted) }
       _ = workbench.takeEvents()
+      lastFailure = result?.failure
       results.append(result)
     }
     return results
+  }
+
+  /// One node lacks the replicas that a consistency level asks for. It then repeats the statement
+  /// as a replica would, because the side's cluster has accepted it.
+  private func submit(_ text: String, in session: HostedSession) -> RecordedResult? {
+    func submit() -> RecordedResult? {
+      HostedClient(session, on: workbench, files: console.files).submit(text)
+    }
+    let result = submit()
+    guard isIdeal, result?.disposition == .unknown, result?.failure?.category == .conflict,
+      !session.isInTransaction, !(session.host.engine is ClusterEngine)
+    else { return result }
+    return workbench.budget.strictness.run(in: .exempt, submit)
   }
 
   private func rollBack(_ session: String, of family: Int) throws(EngineError) {

@@ -85,7 +85,11 @@ final class SerialRun {
     return different.map { transaction.operations[$0] }
   }
 
+  /// The transactions that have changed data.
+  var writers: [RecordedTransaction] { zip(transactions, writes).filter(\.1).map(\.0) }
+
   private func append(_ transaction: RecordedTransaction) throws(EngineError) -> [RecordedValue?] {
+    try reference.refresh(transaction.last.family)
     let before = reference.changeCount
     let values = try reference.run(transaction)
     transactions.append(transaction)
