@@ -195,13 +195,6 @@ package struct LoadViewModel: ViewModel {
     verdicts.first?.judgment.anomalies.reduce(0) { $0 + ($1.count ?? 1) } ?? 0
   }
 
-  /// Whether no write can be gone without being counted.
-  package var countsAllLosses: Bool {
-    verdicts.first.map {
-      $0.judgment.reason == nil && $0.judgment.anomalies.allSatisfy(\.isCountExact)
-    } == true
-  }
-
   package var deadlockCount: Int { refusals.first { $0.kind == .deadlock }?.count ?? 0 }
 
   /// Such as `3 deadlocks, 40 conflicts`; nil if nothing was refused.

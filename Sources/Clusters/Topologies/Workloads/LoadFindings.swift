@@ -47,9 +47,6 @@ package struct LoadFindings: Equatable, Sendable {
   var totalWitness: String?
   var unknownWitness: String?
 
-  /// The witness of the worst finding.
-  package var witness: String? { missingWitness ?? staleWitness ?? orderWitness ?? repeatWitness }
-
   mutating func addStaleRead(age: Tick, _ witness: @autoclosure () -> String) {
     staleReads += 1
     guard staleWitness == nil || Ticks.inMilliseconds(age) > oldestStaleMilliseconds else { return }

@@ -147,9 +147,14 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       FigureNote(label + String(repeating: " ", count: max(0, 12 - label.count)), text)
     }
     func isShown(_ guarantee: Guarantee) -> Bool {
-      if all.contains(where: { $0.judgment(of: guarantee)?.isViolated == true }) { return true }
-      if guarantee == .durability { return hasCluster || metrics.load != nil }
-      return guarantee != .staleness || judgment(of: .linearizability) == nil
+      switch guarantee {
+      case .durability:
+        hasCluster || metrics.load != nil
+          || all.contains { $0.judgment(of: guarantee)?.isViolated == true }
+      // The line on linearizability already counts the stale reads of a register.
+      case .staleness: metrics.load?.verdicts.contains { $0.guarantee == .linearizability } != true
+      default: true
+      }
     }
     var notes = rows.filter { isShown($0.guarantee) }.map { row in
       note(
