@@ -252,6 +252,17 @@ import Testing
       "\\compare raft vs \"quorum r=1 w=1\" / \\partition n1 / kv@n1 RPUSH l a / kv@n2 RPUSH l b / "
         + "\\compare", ["✗ 1 lost write"]
     ),
+    (
+      "sql",
+      levels
+        + "\\load 10/s counter rmw keys=1 / \\advance 1s / \\load off / \\load 10/s counter / \\advance 1s",
+      ["✗ 5 lost updates"]
+    ),
+    (
+      "kv",
+      "\\compare default vs \"quorum r=1 w=1\" / \\slow n3 300ms / \\load 20/s keys=1 / \\advance 2s",
+      ["stale reads", "non-monotonic"]
+    ),
     ("kv", "\\load 5/s / \\compare raft vs default", ["Your load does not run here"]),
     ("doc", rollback, ["doc replicaset", "✗ 1 lost write (step 2)", "✓ none"]),
     (

@@ -31,16 +31,22 @@ extension EngineHost {
     if journal.needsImage || isImageDue { takeImage() }
   }
 
-  /// The number of steps from one until now.
-  /// - Returns: nil if that step is forgotten, or if a statement has changed data after it.
-  package func stepCount(withoutWritesFrom step: UInt64) -> Int? {
+  /// Whether a statement that is no load's has changed data after a step.
+  package func hasStatementWrites(after step: UInt64) -> Bool {
     for (index, segment) in journal.segments.enumerated() where segment.newestStep ?? 0 > step {
       for number in segment.offsets.indices {
         guard let event = journal.event(at: .init(segment: index, event: number)) else { continue }
         let isFault = journal.clients[event.session]?.kind == .control
-        if event.step > step, event.kind != .load, event.isWrite, !isFault { return nil }
+        if event.step > step, event.kind != .load, event.isWrite, !isFault { return true }
       }
     }
+    return false
+  }
+
+  /// The number of steps from one until now.
+  /// - Returns: nil if that step is forgotten, or if a statement has changed data after it.
+  package func stepCount(withoutWritesFrom step: UInt64) -> Int? {
+    guard !hasStatementWrites(after: step) else { return nil }
     let steps = journal.stepNumbers(countMax: .max, skipsIdle: false)
     return steps.contains(step) ? steps.count { $0 >= step } : nil
   }

@@ -46,7 +46,7 @@ struct WorkloadTests {
     // A user's total.
     (["sql", counter], total + "UPDATE c SET v = v + 1;", [], "✓"),
     (["sql", counter], total + read + "UPDATE c SET v = :v + 1;", [], "lost update"),
-    (["sql", counter], total + "UPDATE c SET v = v + 2;", [], "✓ repeated write"),
+    (["sql", counter], total + "UPDATE c SET v = v + 1;", ["UPDATE c SET v = 0;"], "?"),
     (["search", "PUT /t"], #"total="GET /t/_count" POST /t/_doc {}"#, [], "✓"),
     // A total that a serial replay derives.
     (["sql", counter], "UPDATE c SET v = v + 1;", [], "?"),
@@ -104,6 +104,8 @@ struct WorkloadTests {
     ("sql", #"5/s total="SELECT 1""#, "a statement of your own"),
     ("sql", #"5/s total="SELECT 1 SELECT 2;"#, "no closing"),
     ("sql", #"5/s total="SELECT 1, 2" SELECT 2;"#, "one number"),
+    ("kv", #"5/s total="GET c" INCRBY c 2"#, "changed it by 2"),
+    ("kv", #"5/s total="SCARD s" SADD s :key"#, "request 2 changed it by 0"),
     ("sql", #"5/s total="TABLE x" SELECT 2;"#, "does not exist"),
   ])
   func `a load that cannot be checked as asked is refused`(

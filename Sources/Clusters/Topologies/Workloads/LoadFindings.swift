@@ -9,7 +9,7 @@ package struct LoadFindings: Equatable, Sendable {
   package var staleReads = 0
   /// The longest time between such an acknowledgment and the read.
   package var oldestStaleMilliseconds = 0.0
-  /// The other reads that returned an older value than an earlier read had.
+  /// The reads that returned an older value than an earlier read had.
   package var nonMonotonicReads = 0
   /// The writes that a read saw, although they were never acknowledged and are gone.
   package var dirtyReads = 0
@@ -52,6 +52,11 @@ package struct LoadFindings: Equatable, Sendable {
     guard staleWitness == nil || Ticks.inMilliseconds(age) > oldestStaleMilliseconds else { return }
     oldestStaleMilliseconds = Ticks.inMilliseconds(age)
     staleWitness = witness()
+  }
+
+  mutating func addNonMonotonicRead(_ witness: @autoclosure () -> String) {
+    nonMonotonicReads += 1
+    orderWitness = orderWitness ?? witness()
   }
 
   mutating func add(_ count: FinalCount) {

@@ -16,6 +16,8 @@ struct RegisterChecker: WorkloadChecker {
   private var writtenKeys: Set<Int> = []
   /// The order that acknowledgments prove, and the order that reads prove as well.
   private var (acknowledged, observed) = (VersionOrder(), VersionOrder())
+  /// By key: the latest write that a read has returned, with its start and the end of that read.
+  private var newestRead: [Int: (value: Int, start: Tick, time: Tick)] = [:]
 
   init(allowsAbsentKeys: Bool) { self.allowsAbsentKeys = allowsAbsentKeys }
 
@@ -65,12 +67,17 @@ struct RegisterChecker: WorkloadChecker {
       let reason =
         "the write of \(newer.value) had been acknowledged at \(Ticks.clockText(newer.time))"
       findings.addStaleRead(age: read.start - newer.time, witness(reason))
+      guard let seen = newestRead[key], seen.time < read.start,
+        versions.allSatisfy({ writes[$0].map { $0.acknowledgment ?? .max } ?? .min < seen.start })
+      else { return }
+      findings.addNonMonotonicRead(witness("an earlier read had returned the newer \(seen.value)"))
     } else if let newer = missed(in: observed) {
-      findings.nonMonotonicReads += 1
-      findings.orderWitness =
-        findings.orderWitness ?? witness("an earlier read had returned the newer \(newer.value)")
+      findings.addNonMonotonicRead(witness("an earlier read had returned the newer \(newer.value)"))
     } else if versions.count == 1, versions[0] > 0 {
       observed.confirm(versions[0], of: key, from: read.start, to: time)
+      if let start = writes[versions[0]]?.start, start > newestRead[key]?.start ?? .min {
+        newestRead[key] = (versions[0], start, time)
+      }
       let first = writes[versions[0]]?.firstRead
       writes[versions[0]]?.firstRead = first ?? time
     }

@@ -119,7 +119,8 @@ struct SumChecker: WorkloadChecker {
         // A value below the initial one has also lost writes from before the load.
         let missing = min(own.acknowledgedCount, own.lowest &- value)
         count.missingCount += max(0, missing)
-        let increments = counted(own.acknowledgedCount, "acknowledged increment")
+        let increments = counted(
+          own.acknowledgedCount, "acknowledged \(isTotal ? "request" : "increment")")
         if missing > 0 { count.witness = count.witness ?? "after \(increments), \(state)" }
       } else if value > own.highest {
         findings.repeatedWrites += value &- own.highest

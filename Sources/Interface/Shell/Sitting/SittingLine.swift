@@ -117,6 +117,8 @@ struct CommandFacts {
   let changesLoad: Bool
   /// Set if it has started a load: whether that may change the data that typed statements use.
   var loadSharesData: Bool?
+  /// The final verdicts of the loads before that one, whose checks it may have ended.
+  var earlierVerdicts: [GuaranteeVerdict] = []
 
   init(_ action: Action) {
     effect = action.effect

@@ -159,6 +159,14 @@ final class ComparedSide {
     }
   }
 
+  /// Empty while a load is running.
+  var verdictsOfEndedLoads: [GuaranteeVerdict] {
+    inOwnFamily {
+      guard !workbench.loads.isRunning, let view = workbench.loads.viewModel() else { return [] }
+      return FinalRead.completing(view, of: workbench, on: .copy).verdicts
+    }
+  }
+
   private func typedFindings() -> TypedFindings {
     let operations = history.operations
     // The reference runs no load, so it cannot predict results that a load may have changed.

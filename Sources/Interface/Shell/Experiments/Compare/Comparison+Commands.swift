@@ -100,6 +100,8 @@ extension Comparison {
     let flags = compared.isInFamilyLanguage ? try recipients() : sides.map { _ in true }
     let loadTimes = sides.map(\.workbench.loads.time)
     let undoSteps = sides.map(\.workbench.newestUndoStep)
+    var earlierVerdicts = sides.map { _ in [GuaranteeVerdict]() }
+    if case .start? = compared.load { earlierVerdicts = sides.map(\.verdictsOfEndedLoads) }
     let results = zip(sides, flags).map {
       $1 ? result(of: command, on: $0, files: console.files) : nil
     }
@@ -115,8 +117,10 @@ extension Comparison {
       guard let kind, let number else { continue }
       var facts = hasRun ? CommandFacts(command.action) : nil
       if case .start(let load, _)? = compared.load {
+        facts?.earlierVerdicts = earlierVerdicts[index]
         facts?.loadSharesData =
-          !load.statement.isEmpty || load.name == nil && !isMixed && side.workbench.samples.load() != nil
+          !load.statement.isEmpty
+          || load.name == nil && !isMixed && side.workbench.samples.load() != nil
       }
       side.record(hasRun ? kind : .event, line, step: number, as: facts)
     }

@@ -62,7 +62,14 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
           diagram: found.witness.isEmpty ? nil : diagram))
     }
     if count > 0 || load == nil { addRows(of: findings, isCluster: isCluster) }
-    if let load { add(load, writesOfStatements: findings.hasWrites) }
+    guard let load else { return }
+    deadlockCount += load.deadlockCount
+    if !findings.hasWrites { rows.removeAll { $0.guarantee == .durability } }
+    for row in load.verdicts { add(row) }
+    let earlier = history.operations.flatMap { history.commands[$0.time]?.earlierVerdicts ?? [] }
+    for row in earlier { addAnomalies(ofEarlier: row) }
+    let ranks: [Guarantee: Int] = [.linearizability: -1, .durability: 1]
+    rows.sort { ranks[$0.guarantee] ?? 0 < ranks[$1.guarantee] ?? 0 }
   }
 
   /// A violation of one order says nothing about the other, which is then left out.
@@ -77,18 +84,19 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     rows.append(GuaranteeVerdict(.durability, findings.durability))
   }
 
-  private mutating func add(_ load: LoadViewModel, writesOfStatements: Bool) {
-    deadlockCount += load.deadlockCount
-    if !writesOfStatements { rows.removeAll { $0.guarantee == .durability } }
-    for own in load.verdicts {
-      guard let index = rows.firstIndex(where: { $0.guarantee.row == own.guarantee.row }) else {
-        rows.append(own)
-        continue
-      }
-      rows[index].judgment = rows[index].judgment.combined(with: own.judgment)
+  private mutating func add(_ row: GuaranteeVerdict) {
+    guard let index = rows.firstIndex(where: { $0.guarantee.row == row.guarantee.row }) else {
+      return rows.append(row)
     }
-    let ranks: [Guarantee: Int] = [.linearizability: -1, .durability: 1]
-    rows.sort { ranks[$0.guarantee] ?? 0 < ranks[$1.guarantee] ?? 0 }
+    rows[index].judgment = rows[index].judgment.combined(with: row.judgment)
+  }
+
+  /// A kind that the latest load still reports is not added, because its count may include these.
+  private mutating func addAnomalies(ofEarlier row: GuaranteeVerdict) {
+    let known = judgment(of: row.guarantee)?.anomalies.map(\.name) ?? []
+    for found in row.judgment.anomalies where !known.contains(found.name) {
+      add(GuaranteeVerdict(row.guarantee, .violated(found, others: [])))
+    }
   }
 
   func judgment(of guarantee: Guarantee) -> Judgment? {

@@ -105,8 +105,13 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
 
   var claim: Claim? {
     var caveats = differingStep.map { ["the results of step \($0) differ"] } ?? []
-    if verdicts.contains(where: { $0.judgment(of: .durability)?.reason != nil }) {
+    let unchecked = verdicts.indices.filter {
+      verdicts[$0].judgment(of: .durability)?.reason != nil
+    }
+    if unchecked.count == verdicts.count {
       caveats.append("losses were not checked")
+    } else if !unchecked.isEmpty {
+      caveats.append("losses were not checked under \(unchecked.map { shortNames[$0] }.inProse)")
     }
     if !settingNotices.isEmpty { caveats.append("a setting has a notice") }
     let conclusion = Conclusion(settings: settings, verdicts: verdicts)

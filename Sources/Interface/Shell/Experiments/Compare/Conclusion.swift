@@ -33,10 +33,11 @@ struct Conclusion {
       }
     }
     guard !clauses(countMax: 1, names: names).isEmpty else { return nil }
-    let positions = names.indices.map { "side \($0 + 1)" }
+    let positions = names.enumerated().map { $1.count > Self.nameLengthMax ? "side \($0 + 1)" : $1 }
     let forms =
       [4, 3, 2, 1].map { clauses(countMax: $0, names: names) + caveats }
-      + [names, positions].map { clauses(countMax: 1, names: $0) }
+      + [clauses(countMax: 1, names: names)]
+      + [names, positions].map { clauses(countMax: 0, names: $0) }
     let texts = forms.map { $0.joined(separator: "; ") }
     return texts.first { $0.count <= Self.lengthMax } ?? texts.last
   }

@@ -31,10 +31,11 @@ struct TradeOff {
   }
 
   /// Such as `had faster writes, but lost 3 writes`; nil if the side does not stand out.
-  /// - Parameter countMax: the most gains, and the most costs.
+  /// - Parameter countMax: the most gains, and the most costs; 0 for only one of either.
   func text(countMax: Int) -> String? {
-    let clauses = [gains, costs].filter { !$0.isEmpty }.map { all in
-      let kept = Array(all.prefix(countMax))
+    let parts = [gains, costs].filter { !$0.isEmpty }.suffix(countMax == 0 ? 1 : 2)
+    let clauses = parts.map { all in
+      let kept = Array(all.prefix(max(1, countMax)))
       // The verb is not repeated.
       return kept.indices.map { index in
         let isRepeated = index > 0 && kept[index - 1...index].allSatisfy { $0.hasPrefix("had ") }
@@ -123,7 +124,12 @@ struct TradeOff {
         $0.failed == 0 && SideMetrics.isClearly($0.tail, below: requests.tail)
           && tail - $0.p99Milliseconds >= Self.stallMillisecondsMin
       }
-      if hasStalled { costs.append("held 1% of \(noun) for \(LoadViewModel.text(tail)) or more") }
+      guard hasStalled else { continue }
+      if others.contains(where: { $0.beats(requests) }) {
+        times.append("\(LoadViewModel.text(median)) per \(noun.dropLast())")
+      } else {
+        costs.append("held 1% of \(noun) for \(LoadViewModel.text(tail)) or more")
+      }
     }
     if !times.isEmpty { costs.append("took \(times.inProse)") }
     if !faster.isEmpty { gains.append("had faster \(faster.inProse)") }

@@ -58,6 +58,9 @@ final class FinalRead {
         checks.replayed = replay.count(in: read)
         lostCount = read.healed.loads.viewModel()?.lost ?? 0
       }
+    } else if checks.entries.contains(where: { mayHaveForeignTotal($0.definition, in: workbench) })
+    {
+      checks.unreadReason = "another statement may have changed the total"
     } else {
       checks.unreadReason = "the final read failed"
       if let read = try? FinalRead(after: workbench, on: target) {
@@ -67,6 +70,11 @@ final class FinalRead {
     }
     view.complete(with: checks, lostAfterHealing: lostCount)
     return view
+  }
+
+  private static func mayHaveForeignTotal(_ load: LoadDefinition, in workbench: Workbench) -> Bool {
+    let host = try? workbench.engines.host(workbench.current.familyIndex)
+    return load.total != nil && host?.hasStatementWrites(after: load.step) == true
   }
 
   private func complete(_ entry: inout LoadChecks.Entry) {

@@ -118,7 +118,38 @@ struct LoadExperiment {
       throw .usage(
         "the query of total= must return one number, but it returned \(found.values.count)")
     }
+    try requireStepOfOne(of: definition, from: found.values.first ?? 0, on: read)
     return [1: found.values]
+  }
+
+  /// Tries a few requests on a copy, two of them on one key. Any other step than one would hide a
+  /// loss, or look like one.
+  private func requireStepOfOne(of definition: LoadDefinition, from start: Int, on copy: FinalRead)
+    throws(EngineError)
+  {
+    guard let client = copy.client(for: definition), let family = workbench.current.family else {
+      return
+    }
+    var history = WorkloadHistory(definition.workload)
+    for number in 1...3 {
+      let key = number < 3 ? 1 : definition.workload.keyCount
+      var request = history.begin(history.workload.operations[0], key: key, number: number, at: 0)
+      while let text = request.nextStatement() {
+        // A request that fails is not acknowledged, and need not count.
+        guard let result = client.submit(text), result.failure == nil, !result.isBlocked,
+          (try? definition.setVariables(of: &request, from: result, in: family)) != nil
+        else { return }
+      }
+      guard client.client.operation.completion?.isInTransaction != true,
+        let total = copy.initialNumbers(for: definition)?[1]
+      else { return }
+      let step = (total.values.first ?? 0) &- start &- (number - 1)
+      guard step == 1 else {
+        throw .usage(
+          "each request must raise total= by 1, but on a copy, request \(number) changed it by \(step)",
+          hint: "Choose a query that counts the requests, or leave total= out.")
+      }
+    }
   }
 
   /// Makes the user's statement the workload.
