@@ -66,8 +66,11 @@ extension ShakeSupport {
     var profile = try self.profile(own)
     if !isOwn { try describe(topology, of: family, settings, in: &profile) }
     if isPerShard { profile.isolation = .perShard }
+    let isNativeRing =
+      topology.kind == .quorum && family.support(RingSupport.self)?.isNative == true
     let noTransactions = EngineError.cluster(
-      "\(family.name) \(topology.name) has no transactions for workload=\(word)")
+      "\(family.name) \(isNativeRing ? "cluster" : topology.name) has no transactions for workload=\(word)"
+    )
     guard let name = Workload.Name.allCases.first(where: { ShakePlan.word(for: $0) == word }) else {
       guard profile.isolation != nil, let lists = try lists?(own) else { throw noTransactions }
       return .lists(lists, profile)

@@ -146,7 +146,9 @@ extension LabReport {
     self.init(file: application.path, workload: "application")
     (self.requests, self.violation, self.runCount) = (requests, violation, runCount)
     var check = Check(.schedules, of: "run")
-    if isTested { check.examine(runCount) }
-    conclude(check, ifEmpty: "the faults did not reach the program")
+    // The harness has checked each run, also one without a fault.
+    check.examine(runCount)
+    if !isTested { check.skip("faults, which did not reach the program") }
+    conclude(check, ifEmpty: "the program has not run")
   }
 }

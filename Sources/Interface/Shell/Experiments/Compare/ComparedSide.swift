@@ -15,8 +15,8 @@ final class ComparedSide {
   private(set) var history: SideHistory
   /// The results of `\gset` on this side.
   var variables = Variables()
-  /// The kinds of anomaly that the transcript has already announced.
-  var shownAnomalies: Set<String> = []
+  /// The kinds of anomaly that the transcript has announced, with the step of their witness.
+  var shownAnomalies: [(name: String, step: Int?)] = []
   let family: Int
   private let check: HistoryCheck
   /// The newest step of the undo history when the comparison began.

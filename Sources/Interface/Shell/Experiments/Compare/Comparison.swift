@@ -368,7 +368,9 @@ final class Comparison: RoutingMode, SittingReader {
     var viewModel = viewModel
     viewModel.steps = [step]
     for (side, verdict) in zip(sides, viewModel.verdicts) {
-      side.shownAnomalies = Set(verdict.anomalies.map(\.name))
+      side.shownAnomalies = verdict.anomalies.map { found in
+        (found.name, verdict.violations.first { $0.name == found.name }?.step)
+      }
     }
     if collected != nil { return collect(viewModel, keepsFrame: console.screen != nil) }
     if [.json, .jsonl].contains(printer.presentation.format) {
@@ -381,7 +383,8 @@ final class Comparison: RoutingMode, SittingReader {
     var parts: [Figure] = []
     let names = Conclusion.names(of: viewModel.settings)
     for (index, verdict) in viewModel.verdicts.enumerated() {
-      let new = verdict.anomalies.map(\.name).filter { !known[index].contains($0) }
+      let new = sides[index].shownAnomalies.filter { own in !known[index].contains { $0 == own } }
+        .map(\.name)
       guard !new.isEmpty else { continue }
       let hasWitness = verdict.violations.contains { new.contains($0.name) }
       let hint =

@@ -199,11 +199,13 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     let isUnderStrips = hasLoad && !states.isEmpty
     if !states.isEmpty, !isUnderStrips { parts.append(.columns(states)) }
     if !parts.isEmpty, !isUnderStrips { parts.append(.text("")) }
+    let notes = verdicts.map {
+      $0.notes(among: verdicts, hasCluster: hasCluster, isNarrow: isNarrow)
+    }
+    let lines = isStacked ? notes.map { [Figure.notes($0)] } : Self.aligned(notes)
     let rows = verdicts.indices.map { side -> [Figure] in
-      let notes = Figure.notes(
-        verdicts[side].notes(among: verdicts, hasCluster: hasCluster, isNarrow: isNarrow))
-      if isUnderStrips { return [name(of: side), chart(of: side), .text(""), notes] }
-      return namesSides ? [name(of: side), notes] : [notes]
+      if isUnderStrips { return [name(of: side), chart(of: side), .text("")] + lines[side] }
+      return (namesSides ? [name(of: side)] : []) + lines[side]
     }
     // Side by side, each part begins on one line. Stacked, a verdict stays under its name.
     parts +=
@@ -218,6 +220,19 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
         title: "compare", subject: settings.joined(separator: " vs "),
         facts: omitsWitness ? ["\\compare shows the witness"] : [], body: .stack(parts),
         claim: claim))
+  }
+
+  /// For each side, a figure for each label that some side has.
+  private static func aligned(_ notes: [[FigureNote]]) -> [[Figure]] {
+    var labels: [String] = []
+    for own in notes {
+      var position = 0
+      for note in own {
+        if !labels.contains(note.label) { labels.insert(note.label, at: position) }
+        position = labels.firstIndex(of: note.label).map { $0 + 1 } ?? position
+      }
+    }
+    return notes.map { own in labels.map { label in .notes(own.filter { $0.label == label }) } }
   }
 
   /// One witness for each kind of anomaly, or else the graph that shows a serial order.

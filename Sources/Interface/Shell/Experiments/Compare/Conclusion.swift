@@ -3,7 +3,7 @@ import EngineAPI
 /// The sentence under a comparison, which says how the sides differ.
 struct Conclusion {
   /// Two lines of a terminal with 80 columns.
-  private static let lengthMax = 144
+  private static let lengthMax = 140
   /// Shorter settings are not abbreviated.
   private static let nameLengthMax = 24
 
