@@ -226,7 +226,7 @@ import Testing
       "kv",
       "\\compare \"quorum r=1 w=1\" vs \"quorum r=1 w=1 merge=crdt\" / \\partition n1 / \\load 9/s INCR c / "
         + "\\advance 2s / \\load off / \\heal / \\advance 9s / GET c",
-      ["alike, but the results of step 7 differ"]
+      ["✗ 9 lost updates", "the results of step 7 differ"]
     ),
     ("kv", partition, ["✓ yes, in 2 statements", "✓ none, in 2 writes"]),
     ("kv", partition + " / kv@n1 INCR x", ["✗ 1 lost write"]),
@@ -268,7 +268,7 @@ import Testing
     (
       "doc",
       "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "
-        + "\\partition n1 / \\advance 20s", ["100% available, but lost", "% (down", "✓ none"]
+        + "\\partition n1 / \\advance 20s", ["100% available, but lost", "% (down", "? not checked"]
     ),
     (
       "sql",
