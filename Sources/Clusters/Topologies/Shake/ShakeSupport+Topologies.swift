@@ -66,11 +66,7 @@ extension ShakeSupport {
     var profile = try self.profile(own)
     if !isOwn { try describe(topology, of: family, settings, in: &profile) }
     if isPerShard { profile.isolation = .perShard }
-    let isNativeRing =
-      topology.kind == .quorum && family.support(RingSupport.self)?.isNative == true
-    let noTransactions = EngineError.cluster(
-      "\(family.name) \(isNativeRing ? "cluster" : topology.name) has no transactions for workload=\(word)"
-    )
+    let noTransactions = Self.noTransactions(in: family, topology, for: word)
     guard let name = Workload.Name.allCases.first(where: { ShakePlan.word(for: $0) == word }) else {
       guard profile.isolation != nil, let lists = try lists?(own) else { throw noTransactions }
       return .lists(lists, profile)
@@ -95,6 +91,14 @@ extension ShakeSupport {
     }
     profile.adapt(&workload)
     return .named(workload, profile, ring: ring)
+  }
+
+  private static func noTransactions(in family: Family, _ topology: Topology, for word: String)
+    -> EngineError
+  {
+    let isNative = topology.kind == .quorum && family.support(RingSupport.self)?.isNative == true
+    let name = isNative ? "cluster" : topology.name
+    return .cluster("\(family.name) \(name) has no transactions for workload=\(word)")
   }
 
   /// Keeps a sharded topology's kind of partitioning, but with the workload's column and values.

@@ -146,7 +146,8 @@ struct LoadExperiment {
       let step = (total.values.first ?? 0) &- start &- (number - 1)
       guard step == 1 else {
         throw .usage(
-          "each request must raise total= by 1, but on a copy, request \(number) changed it by \(step)",
+          "each request must raise total= by 1, but on a copy, request \(number) changed it "
+            + "by \(step)",
           hint: "Choose a query that counts the requests, or leave total= out.")
       }
     }
