@@ -185,7 +185,7 @@ package struct LoadViewModel: ViewModel {
     known.hasConflictingWriters = hasConflictingWriters
     known.unreadReason =
       server == nil
-      ? "\\view load makes the final read"
+      ? "no final read yet"
       : findings == nil ? "a real server's log is not followed" : "\\load off makes the final read"
     verdicts = checks.verdicts(known, sendsMessages: sendsMessages)
   }

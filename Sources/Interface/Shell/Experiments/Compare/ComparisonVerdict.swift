@@ -117,6 +117,14 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     return all
   }
 
+  /// Whether the logs still have every write of a load. One may yet have overwritten another.
+  var hasSurvivedFaults: Bool {
+    guard let load = metrics.load, judgment(of: .durability)?.isViolated == false else {
+      return false
+    }
+    return load.acknowledged > 0 && load.isLostExact && !load.hasConflictingWriters
+  }
+
   /// Why the order of the operations was not checked.
   var notChecked: [String] {
     let ordered = rows.filter { $0.guarantee != .durability }

@@ -110,8 +110,9 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     }
     if unchecked.count == verdicts.count {
       caveats.append("losses were not checked")
-    } else if !unchecked.isEmpty {
-      caveats.append("losses were not checked under \(unchecked.map { shortNames[$0] }.inProse)")
+    } else if case let names = unchecked.filter({ !verdicts[$0].hasSurvivedFaults }), !names.isEmpty
+    {
+      caveats.append("losses were not checked under \(names.map { shortNames[$0] }.inProse)")
     }
     if !settingNotices.isEmpty { caveats.append("a setting has a notice") }
     let conclusion = Conclusion(settings: settings, verdicts: verdicts)
