@@ -69,6 +69,9 @@ import Testing
       "a temporary table that a failover drops", "sql",
       clusters + "CREATE TEMP TABLE s AS SELECT 1 AS n; / \\stop n1 / \\advance 15s / SELECT 1; / "
         + "SELECT n FROM s;", "yes", "yes"),
+    Case(
+      "a search in a new index", "search",
+      "\\compare default vs cluster / PUT /t/_doc/1 {} / GET /t/_count", "stale read", "stale read"),
     Case("no statement", "kv", clusters + "\\advance 1s", "not checked", "not checked"),
     Case(
       "a key that expires while the cluster heals", "kv",
@@ -268,7 +271,8 @@ import Testing
     (
       "doc",
       "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "
-        + "\\partition n1 / \\advance 20s", ["100% available, but lost", "% (down", "? not checked"]
+        + "\\partition n1 / \\advance 20s",
+      ["100% available, but lost", "% (down", "? not checked"]
     ),
     (
       "sql",

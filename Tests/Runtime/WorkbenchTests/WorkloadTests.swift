@@ -50,6 +50,7 @@ struct WorkloadTests {
     (["search", "PUT /t"], #"total="GET /t/_count" POST /t/_doc {}"#, [], "✓"),
     // A total that a serial replay derives.
     (["sql", counter], "UPDATE c SET v = v + 1;", [], "?"),
+    (["sql", counter], read + "UPDATE c SET v = :v - 1;", [], "lost update"),
     (
       ["sql", counter, far], "BEGIN; " + read + "UPDATE c SET v = :v + 1; COMMIT;", [],
       "lost update"

@@ -62,6 +62,12 @@ package struct LoadDefinition: HostedLoadDefinition {
     return words.compactMap(\.self).joined(separator: " ")
   }
 
+  /// Whether a request reads before it writes, so that two of them should interleave.
+  var arrivesInPairs: Bool {
+    workload.hasStepwiseWrites
+      || !variablePrefixes.isEmpty && !hasRandomArrivals && clientCount != 1
+  }
+
   /// The index of a request's operation.
   func operation(ofRequest number: Int) -> Int {
     let all = workload.operations

@@ -122,7 +122,7 @@ package final class LoadRunner: HostedLoad {
     }
     // The ledger finds all losses of single statements that one leader runs.
     let canReplace =
-      clusterEngine?.resolvesConflicts == true
+      clusterEngine?.resolvesConflicts == true || definition.arrivesInPairs
       || clusterEngine != nil && definition.workload.operations[0].statements.count > 1
     let history = state.checks.add(
       definition, mayReplay: isAlone && server == nil && (canReplace || state.family.sendsMessages))

@@ -66,7 +66,7 @@ struct LoadSchedule: Sendable {
   /// The number of requests that arrive together. On one node, a statement takes no time, so only
   /// such requests can interleave.
   var groupSize: Int {
-    definition.workload.hasStepwiseWrites ? 2 * definition.workload.operations.count : 1
+    definition.arrivesInPairs ? 2 * definition.workload.operations.count : 1
   }
 
   /// The next arrival, retry or timeout in a backlog.

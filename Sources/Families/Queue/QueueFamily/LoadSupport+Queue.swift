@@ -3,7 +3,7 @@ import Topologies
 extension LoadSupport {
   static var rabbitMQ: LoadSupport {
     var queue = Workload.rabbitMQ(
-      "reads and writes", queue: "load_items",
+      "messages through a quorum queue", queue: "load_items",
       publishing: ["basic.publish :n routing_key=load_items persistent"])
     queue.schema = ["queue.declare load_items durable x-queue-type=quorum"]
     var support = LoadSupport([.queue: queue])

@@ -19,15 +19,16 @@ struct TradeOff {
     all = verdicts.map(\.metrics)
     anomalyCount = verdict.anomalies.count
     weighAnomalies(of: verdict, among: verdicts)
-    if verdict.deadlockCount > 0 {
-      costs.append("had \(counted(verdict.deadlockCount, "deadlock"))")
-    }
-    guard own.load == nil else {
+    let deadlocks = ["had \(counted(verdict.deadlockCount, "deadlock"))"]
+    let isShared = verdicts.allSatisfy { $0.deadlockCount > 0 }
+    if verdict.deadlockCount > 0, !isShared { costs += deadlocks }
+    if own.load == nil {
+      weighStatements(of: verdict, among: verdicts)
+    } else {
       weighAvailability()
       weighLatency()
-      return
     }
-    weighStatements(of: verdict, among: verdicts)
+    if isShared { costs += deadlocks }
   }
 
   /// Such as `had faster writes, but lost 3 writes`; nil if the side does not stand out.
@@ -68,7 +69,10 @@ struct TradeOff {
     if verdict.rows.allSatisfy({ $0.judgment.evidence != nil }) {
       return gains = ["had no anomaly"]
     }
-    let names = avoided.flatMap(\.judgment.anomalies).map(\.name)
+    let isDurable = verdict.judgment(of: .durability)?.evidence != nil
+    let names = avoided.flatMap(\.judgment.anomalies).map(\.name).filter {
+      isDurable || ![Anomaly.lostWrite, Anomaly.lostUpdate].contains($0)
+    }
     if let name = names.first(where: { name in !found.contains { $0.name == name } }) {
       gains = [name == Anomaly.lostWrite ? "lost no writes" : "had no \(name)s"]
     }

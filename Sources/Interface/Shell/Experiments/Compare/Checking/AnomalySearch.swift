@@ -115,7 +115,20 @@ struct AnomalySearch {
       guard !different.contains(where: { $0.time <= deadEnd.operation.time }) else { continue }
       return anomaly(missing: writes[range.upperBound])
     }
-    return nil
+    // A write can be visible in part, as when it has created an index that is not refreshed yet.
+    guard let newest = writes.first, try isRightWithoutRefresh() else { return nil }
+    return anomaly(missing: newest)
+  }
+
+  private func isRightWithoutRefresh() throws(EngineError) -> Bool {
+    guard context.origin.isIdeal else { return false }
+    var origin = context.origin
+    origin.isIdeal = false
+    let plain = SerialRun.Context(origin: origin)
+    plain.resetLimits()
+    let run = try SerialRun(plain, after: deadEnd.prefix)
+    guard run.reference.delaysWrites(in: deadEnd.operation.family) else { return false }
+    return try run.run(deadEnd.transaction).isEmpty
   }
 
   private func anomaly(missing index: Int) -> Anomaly {

@@ -35,7 +35,7 @@ final class ReferenceEngine {
     let copy: Console.Copier
     let stopwatch: any TimeSource
     /// Whether every write is visible at once, also in a family that delays that on one node.
-    let isIdeal: Bool
+    var isIdeal: Bool
 
     init(_ console: Console, isIdeal: Bool = false) throws(EngineError) {
       self.isIdeal = isIdeal
@@ -89,6 +89,10 @@ final class ReferenceEngine {
   {
     try workbench.families[family].raceSupport.dataQueries(
       of: try workbench.engines.host(family).engine, named: names)
+  }
+
+  func delaysWrites(in family: Int) -> Bool {
+    workbench.families[family].shellSupport.refreshStatement != nil
   }
 
   /// Makes the writes so far visible. It comes before ``changeCount`` is read for a transaction,
