@@ -272,7 +272,7 @@ import Testing
       "doc",
       "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "
         + "\\partition n1 / \\advance 20s",
-      ["100% available, but lost", "% (down", "? not checked"]
+      ["available, but lost", "no writes to faults", "% (down"]
     ),
     (
       "sql",
