@@ -33,6 +33,8 @@ package struct OutcomeSupport: Sendable {
   package var reportedFailure: @Sendable (Outcome) -> EngineError? = { _ in nil }
   /// The part of a result that is compared; nil for all of it.
   package var value: @Sendable (Outcome) -> RecordedValue? = { _ in nil }
+  /// Whether a column's cells have maps whose entries are in no defined order.
+  package var hasUnorderedMaps: @Sendable (Column) -> Bool = { _ in false }
   /// The variable for a value whose text alone would lose its type; nil for other values.
   package var variable: @Sendable (Value) -> VariableValue? = { _ in nil }
 

@@ -70,7 +70,7 @@ package struct RecordedResult {
     if let own = support.value(outcome) { return value = own }
     switch outcome {
     case .tag(let text, _): value = .scalar(text)
-    case .rows(let source): try read(source)
+    case .rows(let source): try read(source, support)
     case .documents(let source): try read(source)
     case .value(let data): value = RecordedValue(data)
     case .json(let json): value = RecordedValue(json)
@@ -92,16 +92,23 @@ package struct RecordedResult {
     }
   }
 
-  private mutating func read(_ source: any RowSource) throws(EngineError) {
+  private mutating func read(_ source: any RowSource, _ support: OutcomeSupport)
+    throws(EngineError)
+  {
     let (columns, notices) = (source.columns, source.notices)
     var whole = RowBatch(columnCount: columns.count)
     var rows: [RecordedValue] = []
+    let hasMaps = columns.map(support.hasUnorderedMaps)
     while let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount {
         let cells = columns.indices.map { batch.cell(row: row, column: $0) }
         for cell in cells { whole.append(cell.map { Array($0) }) }
         if cells.isEmpty { whole.appendEmptyRow() }
-        rows.append(.sequence(cells.map { $0.map { RecordedValue(bytes: $0) } ?? .scalar(nil) }))
+        let values = zip(cells, hasMaps).map { cell, hasMaps -> RecordedValue in
+          guard let cell else { return .scalar(nil) }
+          return hasMaps ? RecordedValue(bytes: MapLiteral.sorted(cell)) : RecordedValue(bytes: cell)
+        }
+        rows.append(.sequence(values))
       }
     }
     let tag = source.tag

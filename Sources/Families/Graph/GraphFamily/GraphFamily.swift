@@ -20,7 +20,15 @@ public var graphFamily: Family {
     .adding { shellSupport }
     .adding { faultSupport }
     .adding { graphRaceSupport }
+    .adding { outcomeSupport }
 }
+
+private let outcomeSupport: OutcomeSupport = {
+  var support = OutcomeSupport()
+  // The order of the properties only shows which client has set its property first.
+  support.hasUnorderedMaps = { $0.kind == .other || $0.kind == .json }
+  return support
+}()
 
 private let graphRaceSupport: RaceSupport = {
   var support = RaceSupport()
