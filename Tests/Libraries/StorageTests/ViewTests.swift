@@ -68,7 +68,8 @@ private struct ViewSubject {
     try tree.compact()
     let text: KeyText = { String(decoding: $0, as: UTF8.self) }
     let viewModel = tree.mergeViewModel(
-      kind, subject: "t", target: nil, keyText: text, boundText: text, valueText: { text($1) })
+      kind, subject: "t", target: nil, keyText: text, boundText: text, valueText: { text($1) },
+      deleteText: { (text($0.start), "range tombstone") })
     let frames = try #require(viewModel.playback).frames
     #expect(frames.count == (kind == .flush ? 13 : 14))
     #expect(frames.last?.caption.contains("manifest") == true)

@@ -23,6 +23,31 @@ public indirect enum Figure: Equatable, Sendable {
   case circle(FigureRing)
   /// Nodes as boxes, with their links and messages.
   case cluster(FigureCluster)
+  /// A column for each node, divided into sections.
+  case grid(FigureGrid)
+
+  /// How much of a figure a pane shows. The screen grants every pane's point before any context.
+  public enum Worth: Comparable, CaseIterable, Sendable {
+    /// What the last statement did, and the conclusion.
+    case point
+    /// What a reader needs to understand the point.
+    case context
+    case detail
+  }
+
+  /// One way to draw a view in a pane.
+  public struct Form: Equatable, Sendable {
+    public var worth: Worth
+    /// A narrower pane cannot have this form.
+    public var columnsMin: Int
+    public var body: Figure
+
+    public init(_ worth: Worth, columnsMin: Int = 0, _ body: Figure) {
+      self.worth = worth
+      self.columnsMin = columnsMin
+      self.body = body
+    }
+  }
 
   /// A titled view.
   public struct Panel: Equatable, Sendable {
@@ -40,6 +65,9 @@ public indirect enum Figure: Equatable, Sendable {
     public var keys: [Key]
     /// Names of nodes, sessions or consumers. Each gets its color wherever it appears as a word.
     public var participants: [String]
+    /// What a pane draws instead of the body, the smallest first. Without any, the pane derives
+    /// them from the body.
+    public var forms: [Form] = []
 
     /// Creates a panel.
     /// - Parameter claim: the view's conclusion; nil if the view only lists data.

@@ -7,6 +7,8 @@ public struct FigureRing: Equatable, Sendable {
     public var symbol: Character
     public var label: String
     public var role: Figure.Role
+    /// Whether it is left out, instead of moved, if its cell has another symbol.
+    public var isOptional = false
 
     public init(at position: Double, _ symbol: Character, label: String, role: Figure.Role) {
       self.position = position
@@ -18,10 +20,14 @@ public struct FigureRing: Equatable, Sendable {
 
   /// Sections of the circle, each colored by its role. Their labels are not drawn.
   public var arcs: [Arc]
-  /// If two labels would overlap, the earlier one is kept.
+  /// If two symbols or labels would overlap, the earlier one keeps its position.
   public var points: [Point]
   /// Up to three short lines in the middle.
   public var center: [FigureText]
+  /// The clockwise walk from a key to its last replica, which is drawn as a thick arc.
+  public var walk: Arc?
+  /// The height of the circle, without the labels above and below it.
+  public var rowCount = 9
 
   public init(arcs: [Arc], points: [Point], center: [FigureText] = []) {
     self.arcs = arcs

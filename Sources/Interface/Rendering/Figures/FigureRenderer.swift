@@ -64,6 +64,7 @@ struct FigureRenderer {
     case .columns(let figures): lines = self.lines(inColumns: figures)
     case .circle(let ring): lines = self.lines(of: ring)
     case .cluster(let cluster): lines = self.lines(of: cluster)
+    case .grid: lines = []
     }
     return (smallerForm(of: figure, rowCount: lines.count) ?? lines).map { fitting($0) }
   }

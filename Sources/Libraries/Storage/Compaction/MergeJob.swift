@@ -145,6 +145,19 @@ final class MergeJob {
     return count
   }
 
+  /// The first range deletes of the input.
+  var rangeSamples: [MergeRecord.RangeSample] {
+    tombstones.pieces.prefix(MergeRecord.sampleCountMax).flatMap { piece in
+      let kept = piece.start.withUnsafeBytes { keptTombstones.marks(over: $0).map(\.sequence) }
+      return piece.marks.map { mark in
+        let delete = RangeDelete(
+          start: piece.start, end: piece.end, sequence: mark.sequence, timestamp: mark.timestamp,
+          deletedAtMilliseconds: mark.deletedAtMilliseconds, source: .memtable)
+        return MergeRecord.RangeSample(delete: delete, isKept: kept.contains(mark.sequence))
+      }
+    }
+  }
+
   private var isSampling: Bool { samples.count < MergeRecord.sampleCountMax }
 
   /// Emits the versions of the current key and records the outcome for each.

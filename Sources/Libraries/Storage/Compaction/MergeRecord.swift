@@ -48,6 +48,12 @@ struct MergeRecord: Equatable, Sendable {
     }
   }
 
+  /// A range delete of the input.
+  struct RangeSample: Equatable, Sendable {
+    var delete: RangeDelete
+    var isKept: Bool
+  }
+
   /// The input of a flush.
   var memtable: LSMTreeViewModel.MemtableState?
   /// The input of a compaction.
@@ -56,11 +62,13 @@ struct MergeRecord: Equatable, Sendable {
   var progress: MergeJob.Progress
   /// The first keys, in key order.
   var samples: [Sample]
+  var ranges: [RangeSample]
 
   init(
     _ job: MergeJob, memtable: LSMTreeViewModel.MemtableState? = nil, plan: CompactionPlan? = nil
   ) {
     (self.memtable, self.plan, progress, samples) = (memtable, plan, job.progress, job.samples)
+    ranges = job.rangeSamples
     outputs = job.outputs.map {
       TableSummary(
         number: $0.number, level: job.outputLevel, sizeBytes: $0.sizeBytes,

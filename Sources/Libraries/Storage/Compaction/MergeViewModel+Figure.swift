@@ -22,6 +22,7 @@ extension MergeViewModel {
     return Claim(
       "the \(kind.rawValue) read \(Self.entries(progress.readEntryCount)) and wrote "
         + "\(progress.writtenEntryCount)"
+        + (deletions.contains(where: \.isKept) ? ", and the tombstones that are still needed" : "")
         + (dropped.isEmpty ? "" : "; it dropped \(dropped.joined(separator: " and "))"),
       .observation)
   }
@@ -150,9 +151,17 @@ extension MergeViewModel {
           role: isKept ? .plain : .dim)
       }
     }
+    let tombstones = deletions.map { deletion in
+      let result = Self.text(of: deletion.isKept ? .written : .purged)
+      return FigureTable.Row(
+        styled: [
+          FigureText(deletion.key), FigureText("✝ " + deletion.kind), "",
+          FigureText(result, deletion.isKept ? .good : .bad),
+        ], role: deletion.isKept ? .plain : .dim)
+    }
     return .table(
       FigureTable(
-        [.init("key"), .init("value"), .init("from"), .init("result")], rows: rows,
+        [.init("key"), .init("value"), .init("from"), .init("result")], rows: rows + tombstones,
         omittedCount: isComplete ? (progress?.readEntryCount ?? 0) - rows.count : 0,
         omittedWhat: "more entries"))
   }
@@ -162,7 +171,7 @@ extension MergeViewModel {
     case .written: "✓ written"
     case .expired: "✝ expired, written as a tombstone"
     case .overwritten: "✗ overwritten"
-    case .deleted: "✗ deleted by a range tombstone"
+    case .deleted: "✗ deleted by a tombstone"
     case .purged: "✗ tombstone purged"
     }
   }

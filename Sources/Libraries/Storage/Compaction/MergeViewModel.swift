@@ -21,6 +21,14 @@ public struct MergeViewModel: ViewModel {
     var versions: [Version]
   }
 
+  /// A tombstone that covers several keys.
+  struct Deletion: Equatable, Sendable {
+    var key: String
+    /// The owner's term for it, such as `partition tombstone`.
+    var kind: String
+    var isKept: Bool
+  }
+
   var kind: Kind
   var subject: String
   var target: ViewTarget?
@@ -31,6 +39,7 @@ public struct MergeViewModel: ViewModel {
   var inputs: [TableSummary] = []
   var outputs: [TableSummary] = []
   var keys: [Key] = []
+  var deletions: [Deletion] = []
   var boundLabels: [[UInt8]: String] = [:]
 }
 
@@ -39,9 +48,11 @@ extension LSMTree {
   /// - Parameters:
   ///   - boundText: a short text for the bound of a key range.
   ///   - valueText: the text of a value, given its key and its stored form.
+  ///   - deleteText: the keys that a range delete covers, and the owner's term for it.
   public func mergeViewModel(
     _ kind: MergeViewModel.Kind, subject: String, target: ViewTarget?, keyText: KeyText,
-    boundText: KeyText, valueText: ([UInt8], [UInt8]) -> String
+    boundText: KeyText, valueText: ([UInt8], [UInt8]) -> String,
+    deleteText: (RangeDelete) -> (key: String, kind: String)
   ) -> MergeViewModel {
     var viewModel = MergeViewModel(kind: kind, subject: subject, target: target)
     guard let record = kind == .flush ? lastFlush : lastCompaction else { return viewModel }
@@ -59,6 +70,10 @@ extension LSMTree {
       return MergeViewModel.Key(
         text: keyText(sample.key), versionCount: sample.versionCount,
         writtenCount: sample.writtenCount, versions: versions)
+    }
+    viewModel.deletions = record.ranges.map { range in
+      let (key, kind) = deleteText(range.delete)
+      return MergeViewModel.Deletion(key: key, kind: kind, isKept: range.isKept)
     }
     let tables = (viewModel.inputs + viewModel.outputs).map(\.properties)
     for bound in tables.flatMap({ [$0.smallest, $0.largest] }) + viewModel.memtableBounds {

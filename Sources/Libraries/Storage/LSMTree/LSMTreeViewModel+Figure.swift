@@ -132,8 +132,12 @@ extension LSMTreeViewModel.MemtableState {
   /// A bar that shows how full the memtable is.
   /// - Parameter unit: the owner's word for an entry.
   public func bar(_ label: String, unit: String) -> Bar {
-    let fraction = min(1, Double(sizeBytes) / Double(max(1, sizeBytesMax)))
+    var fraction = min(1, Double(sizeBytes) / Double(max(1, sizeBytesMax)))
     var text = "\(ByteText.size(sizeBytes)) of \(ByteText.size(sizeBytesMax))"
+    if let rows {
+      fraction = min(1, Double(rows.count) / Double(rows.countMax))
+      text = "\(rows.count) of \(counted(rows.countMax, "row"))"
+    }
     text += "  \(counted(entryCount, unit))"
     if tombstoneCount > 0 { text += "  \(tombstoneCount) ✝" }
     return Bar(label, fraction: fraction, text: text, role: fraction >= 0.9 ? .warning : .accent)

@@ -12,6 +12,19 @@ public struct LSMTreeViewModel: ViewModel {
     public var tombstoneCount: Int
     public var smallest: [UInt8]?
     public var largest: [UInt8]?
+    /// Set by an owner that flushes at a number of rows.
+    public var rows: RowLimit?
+  }
+
+  /// The rows of a memtable, and the number at which it is flushed.
+  public struct RowLimit: Equatable, Sendable {
+    public var count: Int
+    public var countMax: Int
+
+    public init(count: Int, countMax: Int) {
+      self.count = count
+      self.countMax = countMax
+    }
   }
 
   /// The progress of a running flush or compaction.

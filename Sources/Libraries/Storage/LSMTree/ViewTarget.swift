@@ -45,6 +45,10 @@ extension LSMTreeViewModel.MemtableState {
   /// A claim about when the memtable will be flushed. It is tested by writing a value that fills
   /// the memtable, and then a short one.
   public func claim(at target: ViewTarget, inspect: (Bool) -> Experiment.Step) -> Claim? {
+    if let rows {
+      let missing = counted(max(1, rows.countMax - rows.count), "more row")
+      return Claim("the memtable will be flushed once it has \(missing)", .observation)
+    }
     guard let write = target.write, write.count == 2 else { return nil }
     let statement = { (size: Int) in
       Experiment.Step.run(write[0] + String(repeating: "x", count: size) + write[1])

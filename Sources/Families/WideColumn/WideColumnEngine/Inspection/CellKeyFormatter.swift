@@ -85,6 +85,23 @@ struct CellKeyFormatter {
     return "row \(row) \(columnText(id, path: []))"
   }
 
+  /// The rows that a range delete covers, and Cassandra's term for its tombstone.
+  func deleteText(_ deletion: RangeDelete) -> (key: String, kind: String) {
+    var offset = 1
+    guard deletion.start.first == StorageKey.dataSection,
+      let partition = PartitionKey(
+        stored: deletion.start, columnCount: table.partitionCount, at: &offset)
+    else { return (text(of: deletion.start), "range tombstone") }
+    let key = partitionText(partition)
+    guard deletion.start.count > partition.prefix.count else { return (key, "partition tombstone") }
+    let rows = rangeText(deletion, in: partition).split(separator: " ").joined(separator: " ")
+    offset += 1
+    let hasRow = table.readClustering(deletion.start, at: &offset) != nil
+    let isWhole = hasRow && deletion.end == StorageKey.successor(of: deletion.start)
+    let kind = !isWhole ? "range" : offset < deletion.start.count ? "collection" : "row"
+    return ("\(key) \(rows)", kind + " tombstone")
+  }
+
   /// Formats a column name, with the element or field that the cell path selects.
   func columnText(_ id: UInt16, path: [UInt8]) -> String {
     guard id != StorageKey.markerID else { return "(row marker)" }

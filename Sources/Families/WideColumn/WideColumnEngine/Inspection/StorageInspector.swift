@@ -35,7 +35,7 @@ struct StorageInspector {
       return tree.tree.mergeViewModel(
         topic == "cql.flush" ? .flush : .compaction, subject: "cql:\(tree.table.qualifiedName)",
         target: inspect(tree).viewTarget(), keyText: writer.keyText, boundText: writer.rowText,
-        valueText: writer.valueText)
+        valueText: writer.valueText, deleteText: writer.deleteText)
     case "cql.memtable": return memtableViewModel()
     case "cql.sstable": return try tableSnapshot(arguments)
     case "cql.bloom":
