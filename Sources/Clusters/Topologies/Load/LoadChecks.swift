@@ -14,6 +14,8 @@ package struct LoadChecks: Sendable {
   package internal(set) var custom: CustomRequests?
   /// What that replay has found.
   package var replayed: FinalCount?
+  /// The writes that faults have destroyed, by the interval of their acknowledgment.
+  var losses: [Int: Int] = [:]
   /// Why the final read is missing.
   package var unreadReason: String?
   /// Whether the histories of earlier loads have been dropped.
@@ -56,6 +58,11 @@ package struct LoadChecks: Sendable {
     for index in entries.indices {
       entries[index].history = WorkloadHistory(Workload(nil, "", operations: []))
     }
+  }
+
+  /// - Returns: the times of the reads that no longer count as stale.
+  mutating func attributeStaleReads() -> [Tick] {
+    entries.indices.flatMap { entries[$0].history.attributeStaleReads(toLosses: losses) }
   }
 
   private var checked: [WorkloadHistory] {

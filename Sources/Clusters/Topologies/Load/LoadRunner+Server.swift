@@ -63,7 +63,7 @@ extension LoadRunner {
     for index in state.checks.entries.indices {
       _ = state.checks.entries[index].history.readFinal(numbers: [read])
       for time in state.checks.entries[index].history.findings.lossTimes {
-        state.statistics.addLost(1, in: max(0, time - 1) / LoadStatistics.intervalLength)
+        state.statistics.addLost(1, in: LoadStatistics.interval(of: time))
       }
     }
   }

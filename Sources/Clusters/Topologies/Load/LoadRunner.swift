@@ -87,7 +87,11 @@ package final class LoadRunner: HostedLoad {
   }
 
   package var now: Tick { state.statistics.now }
-  package var checks: LoadChecks { state.checks }
+  package var checks: LoadChecks {
+    var checks = state.checks
+    checks.losses = state.statistics.losses
+    return checks
+  }
   package var isEmpty: Bool { state.loads.isEmpty }
   package var requestCount: Int { state.requestCount }
   package var sendingCount: Int { state.loads.count(where: \.isSending) }
@@ -299,7 +303,7 @@ package final class LoadRunner: HostedLoad {
       (view.untracked, view.isLostExact) = (writes, false)
     }
     view.server = server?.description
-    view.complete(with: state.checks)
+    view.complete(with: checks)
     return view
   }
 }

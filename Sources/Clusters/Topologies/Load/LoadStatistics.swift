@@ -20,6 +20,8 @@ struct LoadStatistics: Sendable {
   /// By ``LoadAttempt/Kind``.
   private(set) var tallies = LoadAttempt.Kind.allCases.map { _ in RequestTally() }
   private(set) var (lost, retryCount) = (0, 0)
+  /// The lost writes of all intervals that have any.
+  private(set) var losses: [Int: Int] = [:]
   /// The requests that found all clients of their pool busy.
   var pooledCount = 0
   /// How often the engine has been reopened, which takes no time.
@@ -34,6 +36,8 @@ struct LoadStatistics: Sendable {
   private(set) var firstInterval = 0
   private(set) var marks: [LoadViewModel.Mark] = []
   private var lastAcknowledgment: Tick = 0
+
+  static func interval(of time: Tick) -> Int { max(0, time - 1) / intervalLength }
 
   var waiting: Int { total.waiting }
   var currentInterval: Int { firstInterval + intervals.count - 1 }
@@ -113,6 +117,8 @@ struct LoadStatistics: Sendable {
 
   mutating func addLost(_ count: Int, in interval: Int) {
     lost += count
+    let total = losses[interval, default: 0] + count
+    losses[interval] = total > 0 ? total : nil
     if interval >= firstInterval { intervals[interval - firstInterval].lost += count }
   }
 

@@ -175,6 +175,14 @@ package struct LoadViewModel: ViewModel {
   /// Draws the verdicts from the loads' histories, which may have had their final read.
   /// - Parameter lostAfterHealing: the ledger's count at that read.
   package mutating func complete(with checks: LoadChecks, lostAfterHealing: Int = 0) {
+    var checks = checks
+    let excused = checks.attributeStaleReads()
+    // A view with a final read has been completed once before, without it.
+    for time in excused.dropFirst(findings?.readsOfLostWrites ?? 0) {
+      let index = LoadStatistics.interval(of: time) - firstInterval
+      let own = intervals.indices.dropFirst(max(0, index)).first { intervals[$0].stale > 0 }
+      if index >= 0, let own { intervals[own].stale -= 1 }
+    }
     findings = checks.findings
     missingWrites = findings?.missingWrites
     staleReads = checks.hasReads ? findings?.staleReads : nil

@@ -73,7 +73,8 @@ extension LoadFindings {
     let dirty = (Anomaly.dirtyRead, dirtyReads, dirtyWitness)
     let unread = missingWrites == nil ? ledger.unreadReason : nil
     func reads(_ guarantee: Guarantee, _ found: Finding...) -> GuaranteeVerdict {
-      verdict(guarantee, checkedReads, "read", found)
+      let obstacle = "\(counted(readsOfLostWrites, "read")) missed writes that were lost"
+      return verdict(guarantee, checkedReads, "read", found, readsOfLostWrites > 0 ? obstacle : nil)
     }
     switch workload.model {
     case nil: return []
@@ -83,7 +84,7 @@ extension LoadFindings {
       return [reads(.staleness, stale), reads(.linearizability, stale, order, dirty, loss)]
     case .counters:
       let repeated = ("repeated write", repeatedWrites, repeatWitness)
-      return (workload.read == nil ? [] : [verdict(.staleness, checkedReads, "read", [stale])])
+      return (workload.read == nil ? [] : [reads(.staleness, stale)])
         + [verdict(.uniqueness, checkedWrites, "write", [repeated], by: .finalRead, unread)]
     case .sets:
       let unknown = ("unknown element", nil as Int?, unknownWitness)

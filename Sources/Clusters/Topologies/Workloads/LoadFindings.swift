@@ -38,6 +38,10 @@ package struct LoadFindings: Equatable, Sendable {
   var readsBeforeWriting = false
   /// Why some writes or reads have not been checked.
   var uncheckedReason: String?
+  /// The first stale reads, for ``attribute(toLosses:)``.
+  private var staleSamples: [StaleRead] = []
+  /// The reads that missed only writes which a fault had destroyed. They are not counted as stale.
+  private(set) var readsOfLostWrites = 0
   package var staleWitness: String?
   package var orderWitness: String?
   package var missingWitness: String?
@@ -47,11 +51,43 @@ package struct LoadFindings: Equatable, Sendable {
   var totalWitness: String?
   var unknownWitness: String?
 
-  mutating func addStaleRead(age: Tick, _ witness: @autoclosure () -> String) {
+  mutating func addStaleRead(
+    at start: Tick, age: Tick, missingCount: Int? = nil, _ witness: @autoclosure () -> String
+  ) {
     staleReads += 1
+    if staleReads <= StaleRead.sampleCountMax {
+      staleSamples.append(
+        StaleRead(start: start, age: age, missingCount: missingCount, witness: witness()))
+    }
+    noteOldest(age: age, witness())
+  }
+
+  private mutating func noteOldest(age: Tick, _ witness: @autoclosure () -> String) {
     guard staleWitness == nil || Ticks.inMilliseconds(age) > oldestStaleMilliseconds else { return }
     oldestStaleMilliseconds = Ticks.inMilliseconds(age)
     staleWitness = witness()
+  }
+
+  /// Separates the reads that missed a lost write from those that a lagging replica has served.
+  /// - Parameter losses: the number of lost writes, by the interval of their acknowledgment.
+  /// - Returns: when those reads began.
+  mutating func attribute(toLosses losses: [Int: Int]) -> [Tick] {
+    let intervals = Set(losses.keys).union(lossTimes.map(LoadStatistics.interval))
+    guard !intervals.isEmpty, staleReads == staleSamples.count else { return [] }
+    var times: [Tick] = []
+    staleSamples.removeAll { read in
+      let now = LoadStatistics.interval(of: read.start)
+      let isExplained =
+        read.missingCount.map { $0 <= losses.reduce(0) { $0 + ($1.key <= now ? $1.value : 0) } }
+        ?? intervals.contains(LoadStatistics.interval(of: read.start - read.age))
+      if isExplained { times.append(read.start) }
+      return isExplained
+    }
+    readsOfLostWrites += times.count
+    staleReads = staleSamples.count
+    (staleWitness, oldestStaleMilliseconds) = (nil, 0)
+    for read in staleSamples { noteOldest(age: read.age, read.witness) }
+    return times
   }
 
   mutating func addNonMonotonicRead(_ witness: @autoclosure () -> String) {
@@ -74,7 +110,7 @@ package struct LoadFindings: Equatable, Sendable {
     let counts: [WritableKeyPath<LoadFindings, Int>] = [
       \.checkedReads, \.staleReads, \.nonMonotonicReads, \.dirtyReads, \.unbalancedReads,
       \.missingFromSums, \.checkedWrites, \.repeatedWrites, \.checkedMessages, \.repeatedMessages,
-      \.reorderedMessages,
+      \.reorderedMessages, \.readsOfLostWrites,
     ]
     for path in counts { sum[keyPath: path] = self[keyPath: path] + other[keyPath: path] }
     let flags: [WritableKeyPath<LoadFindings, Bool>] = [
@@ -100,6 +136,7 @@ extension LoadFindings: CustomReflectable {
     let order = orderWitness ?? repeatWitness
     let members: KeyValuePairs<String, Any> = [
       "checkedReads": checkedReads, "staleReads": staleReads,
+      "readsOfLostWrites": readsOfLostWrites,
       "oldestStaleMilliseconds": oldestStaleMilliseconds, "nonMonotonicReads": nonMonotonicReads,
       "dirtyReads": dirtyReads, "unbalancedReads": unbalancedReads,
       "missingWrites": missingWrites as Any, "repeatedWrites": repeatedWrites,
@@ -110,6 +147,18 @@ extension LoadFindings: CustomReflectable {
     ]
     return Mirror(self, children: members, displayStyle: .struct)
   }
+}
+
+/// A read that missed an acknowledged write.
+private struct StaleRead: Equatable, Sendable {
+  static let sampleCountMax = 10_000
+
+  let start: Tick
+  /// The time since that write was acknowledged.
+  let age: Tick
+  /// For a sum, which does not show the writes that it lacks: how many they are.
+  let missingCount: Int?
+  let witness: String
 }
 
 /// A write that has its own value.

@@ -48,7 +48,7 @@ struct SetChecker: WorkloadChecker {
     let missed = acknowledged[key]?.first { $0.time < read.start && !found.contains($0.value) }
     guard let missed else { return }
     findings.addStaleRead(
-      age: read.start - missed.time,
+      at: read.start, age: read.start - missed.time,
       "\(read.readText) missed \(missed.value), which had been acknowledged at "
         + Ticks.clockText(missed.time))
   }

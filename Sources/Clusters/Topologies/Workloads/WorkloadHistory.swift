@@ -157,6 +157,10 @@ package struct WorkloadHistory: Sendable {
     return true
   }
 
+  mutating func attributeStaleReads(toLosses losses: [Int: Int]) -> [Tick] {
+    findings.attribute(toLosses: losses)
+  }
+
   /// Durability first, and then the guarantees of the workload's reads.
   package var verdicts: [GuaranteeVerdict] {
     [findings.durability(hasMessages: workload.model?.hasMessages == true)]

@@ -15,10 +15,12 @@ final class FinalRead {
   /// The copy replays the load's requests, which must not hold up a view of a long, running load.
   private static let runningRequestCountMax = 20_000
   private static let session = "(final read)"
+  private static let unsettledReason = "the cluster did not settle after healing"
 
   let healed: Workbench
   private let family: Int
   private var sessionCount = 0
+  private var isSettled = true
 
   init(after workbench: Workbench, on target: Target) throws(EngineError) {
     healed = target == .copy ? try workbench.copied() : workbench
@@ -30,12 +32,16 @@ final class FinalRead {
       _ = try? healed.clusters.run(.fault(fault), in: try healed.engines.host(family))
     }
     settle()
+    // A cluster that is still catching up could look as if it had lost writes.
+    if !isSettled { wait(milliseconds: 60_000) }
+    guard isSettled else { throw .usage(Self.unsettledReason) }
     (healed.engines.currentEngine as? ClusterEngine)?.repairReplicas()
   }
 
   private func settle() {
     guard healed.engines.isReplicated(family) else { return }
-    _ = try? healed.clusters.run(.settle(limit: nil), in: try healed.engines.host(family))
+    isSettled =
+      (try? healed.clusters.run(.settle(limit: nil), in: try healed.engines.host(family))) != nil
   }
 
   /// A view of the current family's loads with the result of a final read, if one is possible.
@@ -63,10 +69,11 @@ final class FinalRead {
       checks.unreadReason = "another statement may have changed the total"
     } else {
       checks.unreadReason = "the final read failed"
-      if let read = try? FinalRead(after: workbench, on: target) {
+      do {
+        let read = try FinalRead(after: workbench, on: target)
         for index in checks.entries.indices { read.complete(&checks.entries[index]) }
         lostCount = read.healed.loads.viewModel()?.lost ?? 0
-      }
+      } catch { checks.unreadReason = error.message }
     }
     view.complete(with: checks, lostAfterHealing: lostCount)
     return view
