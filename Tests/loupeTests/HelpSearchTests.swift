@@ -38,7 +38,7 @@ import Testing
 
   @Test(arguments: [
     ("shop", "Almanac"), ("failover", "rolls back"), ("isolation", "could not serialize"),
-    ("compaction", "COMPACT"),
+    ("compaction", "QUORUM"),
   ])
   func `a tour is an ordinary script`(name: String, shown: String) throws {
     let tour = try #require(Tour.all.first { $0.name == name })

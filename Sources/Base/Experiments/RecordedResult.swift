@@ -106,7 +106,8 @@ package struct RecordedResult {
         if cells.isEmpty { whole.appendEmptyRow() }
         let values = zip(cells, hasMaps).map { cell, hasMaps -> RecordedValue in
           guard let cell else { return .scalar(nil) }
-          return hasMaps ? RecordedValue(bytes: MapLiteral.sorted(cell)) : RecordedValue(bytes: cell)
+          return hasMaps
+            ? RecordedValue(bytes: MapLiteral.sorted(cell)) : RecordedValue(bytes: cell)
         }
         rows.append(.sequence(values))
       }

@@ -43,13 +43,16 @@ struct Greeting {
 
   private func choices(of menu: StartMenu) -> [HelpBlock] {
     let names = FigureText(joining: families.map { FigureText($0.name, .accent) }, separator: "  ")
+    let shortcuts = FigureText(
+      joining: menu.shortcuts.map { FigureText($0, .accent) }, separator: "  ")
     return [
       title("several kinds of database in one program, with live internals."), .blank,
       .rows(menu.entries.enumerated().map { (String($0 + 1), $1.title) }), .blank,
       .verbatim(
         "Enter a number, a statement, or \("?", .accent) and a few words to search the help."),
       .verbatim("A name switches databases:  \(names)"),
-      .paragraph("Type \\panes to see the internals, \\help for help, or \\q to quit."),
+    ] + (menu.shortcuts.isEmpty ? [] : [.verbatim("Or try:  \(shortcuts)")]) + [
+      .paragraph("Type \\panes to see the internals, \\help for help, or \\q to quit.")
     ]
   }
 

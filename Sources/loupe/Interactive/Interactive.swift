@@ -88,7 +88,8 @@ final class Interactive {
     setUpSessionRecovery()
     let (console, terminal) = (console, terminal)
     console.hooks.learn = { [unowned self] in requestedLessons.append($0) }
-    let assistant = AssistantBridge(rewriter) { [unowned self] in menuEntry(for: $0) != nil }
+    let assistant = AssistantBridge(rewriter, console) { [unowned self] in menuEntry(for: $0) != nil
+    }
     let idle = idleWork(gateway)
     let sleep = console.hooks.sleep
     console.hooks.sleep = { milliseconds in
@@ -131,6 +132,7 @@ final class Interactive {
         assistant: request.assistant, idle: request.idle)
       {
       case .statement(let text):
+        console.noteEntry(text)
         terminal.run(text) {
           if console.modes.offer({ $0.receive(entry: text, at: console) }) == .passed { run(text) }
         }
@@ -184,6 +186,7 @@ final class Interactive {
   /// Ctrl-C at the prompt.
   private func interrupt() {
     Signals.interrupt.clear()
+    console.noteEntry("")
     if let promptingMode { return terminal.run(nil) { _ = promptingMode.interrupt(at: console) } }
     let hadText = rewriter.hasDraft || (source as? LineEditor)?.hasDiscardedText == true
     terminal.run(nil) {
@@ -384,12 +387,16 @@ final class Interactive {
 /// Adapts the shell to the line editor, so that neither module depends on the other.
 private final class AssistantBridge: LineAssistant {
   private let rewriter: InputRewriter
+  private let console: Console
   private let isMenuNumber: (String) -> Bool
 
-  init(_ rewriter: InputRewriter, isMenuNumber: @escaping (String) -> Bool) {
+  init(_ rewriter: InputRewriter, _ console: Console, isMenuNumber: @escaping (String) -> Bool) {
+    self.console = console
     self.rewriter = rewriter
     self.isMenuNumber = isMenuNumber
   }
+
+  var offer: String? { console.offeredLine }
 
   func isComplete(_ text: String) -> Bool { isMenuNumber(text) || rewriter.isComplete(text) }
 

@@ -17,7 +17,6 @@ import Testing
 
   private static func lines(of pane: Pane, rows: Int) -> String {
     var canvas = canvas(rows: rows, columns: 26)
-    pane.layOut(in: canvas.area, usesASCII: false)
     pane.draw(in: canvas.area, on: &canvas, isFocused: false)
     return canvas.lines.joined(separator: "\n")
   }

@@ -54,8 +54,21 @@ struct LiveLoadTests {
     _ = type("kv", #"\panes"#, #"\load 10/s SET :n v"#)
     _ = screen.draw(nil)
     #expect(screen.slots.prefix(2).map(\.name) == ["load", "kv.memory"])
-    #expect(screen.frame.layout.boxes.compactMap { $0 }.count == 2)
+    #expect(screen.frame.layout.boxes.prefix(2).allSatisfy { $0 != nil })
     #expect(screen.playing.history.rows.count == 1 && screen.slots[1].pane.sparklines.isEmpty)
+  }
+
+  @Test func `no border moves while time plays`() {
+    _ = type(
+      "kv", #"\panes"#, #"\compare "replicas async" vs raft"#, #"\load 10/s"#, #"\partition n1"#)
+    _ = screen.draw(nil)
+    let (boxes, verdict) = (screen.frame.layout.occupants.boxes, screen.frame.verdict?.panel)
+    for _ in 0..<4 {
+      _ = type()
+      _ = screen.draw(nil)
+      #expect(screen.frame.layout.occupants.boxes == boxes)
+    }
+    #expect(screen.frame.verdict?.panel != verdict && !boxes.contains(nil))
   }
 
   @Test func `a cluster's clock moves as far as its load`() throws {

@@ -34,6 +34,12 @@ enum RaceEvidenceCases {
     kv/* ZSCORE z m
     kv/* ZADD z NX 1 m
 
+    0 no anomaly
+    cypher CREATE (:Seat);
+    \race
+    cypher/* MATCH (s:Seat) SET s.a% = 'x, {';
+    cypher/* MATCH (s:Seat) SET s.b% = 1;
+
     4 , in 4 of 6 orders
     cypher CREATE (:Seat);
     \race

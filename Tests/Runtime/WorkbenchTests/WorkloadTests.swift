@@ -43,6 +43,10 @@ struct WorkloadTests {
       [#"\slow n2 1s"#, #"\slow n3 1s"#],
       "✓ stale read stale read"
     ),
+    // A read that misses a lost write is not stale.
+    (["kv"], "set", [#"\crash"#], "lost write ?"),
+    (["kv"], "counter", [#"\crash"#], "lost write ?"),
+    (["kv"], "keys=2", [#"\crash"#], "lost write ✓ lost write"),
     // A user's total.
     (["sql", counter], total + "UPDATE c SET v = v + 1;", [], "✓"),
     (["sql", counter], total + read + "UPDATE c SET v = :v + 1;", [], "lost update"),

@@ -6,11 +6,30 @@ import Testing
 /// Tours and demos as people see them: in a pseudo-terminal, step by step, at three sizes.
 @Suite struct TourScreenTests {
   private static let sizes = [(80, 24), (120, 35), (200, 50)]
-  /// A phrase of a caption, and a text that is on the screen only if its pane is.
-  private static let namedPanes = [
-    "MVCC": "╭ mvcc", "B-tree": "╭ btree", "WAL": "╭ wal", "election timers": "timeout ",
-    "ring": "48 tokens", "commit log": "╭ write", "memtable": "SSTables", "SSTable": "SSTables",
-    "hint": "╭ write", "isolation levels": "╭ compare", "lost update": "✗ no: lost update",
+  /// For each step of each tour, the texts that its screen must show, besides the caption.
+  private static let shown: [String: [[String]]] = [
+    "shop": [
+      ["╭ mvcc", "╭ wal"], ["›v2", "│ Novel │ 12.50 │"], ["Index Scan using products_pkey"],
+      ["~v2", "+v11", "UPDATE products (2) price 12.50 → 14.50", "T8  COMMIT"],
+      ["[11]", "INSERT products (11)"], ["records replayed"],
+      ["│ Novel   │ 14.50 │", "│ Almanac │ 30.00 │"],
+    ],
+    "failover": [
+      ["n1 ★ primary", "n1 ╳ n2 n3"], ["oplog ■■■□", "oplog ■■■·"], ["▶ playing", "timeout "],
+      ["‖ paused"], ["n1 secondary", "took over from n1", "data lost"], ["insertedId: 2"],
+      ["oplog ■■■✗"], ["rolls back 1 operation"], ["{ _id: 2 }", "data lost"],
+    ],
+    "isolation": [
+      ["╭ read committed", "╭ serializable"], ["BEGIN"], ["│     1 │"], ["BEGIN"], ["│     1 │"],
+      ["~v1", "+v2"], ["1 committed, 0 aborted"], ["≠  UPDATE 1", "ERROR 40001"],
+      ["✗ no: lost update", "1 committed, 1 aborted"], ["✗ lost update under read committed"],
+    ],
+    "compaction": [
+      ["4 ●", "● n2"], ["+· 1 qty=1", "1/4", "●n3─", "◆ 1"], ["+✓ 1 qty=1"], ["7 qty=2", "◆─"],
+      ["5 qty=3", "3/4"], ["was full", "+✓ 2 qty=4", "#1 "], ["was full", "+✓ 6 qty=5"],
+      ["3 qty=6"], ["9 qty=7"], ["12 qty=8", "3/4"],
+      ["was full", "+#2 ", "1✗", "+· 1 qty=9", "already in SSTable #2"], ["#3 ", "merged #1 #2"],
+    ],
   ]
 
   private func play(_ command: String, at size: (Int, Int), _ body: (PseudoTerminal) throws -> Void)
@@ -31,7 +50,6 @@ import Testing
     var title = ""
     for (index, line) in lines.enumerated() {
       if line.contains("╭") { title = line }
-      if line.contains("a drawing of") { return line }
       if line.firstMatch(of: /[─│━]…/) != nil, !line.contains("step ") { return line }
       guard line.firstMatch(of: /↓ \d+ more/) != nil else { continue }
       let isFigure = ["compare", "cluster", "write", "ring"].contains { title.contains("╭ \($0) ") }
@@ -41,22 +59,47 @@ import Testing
   }
 
   @Test(arguments: Tour.all.map(\.name), sizes)
-  func `each step of a tour shows what its caption names`(name: String, size: (Int, Int)) throws {
+  func `each step of a tour shows its subject`(name: String, size: (Int, Int)) throws {
     let tour = try #require(Tour.all.first { $0.name == name })
-    let captions = tour.script.split(separator: /\n[^#].*/).map(String.init)
+    let shown = try #require(Self.shown[name])
+    try #require(shown.count == tour.steps.count)
     try play("\\play \(name)", at: size) { terminal in
-      for (index, caption) in captions.enumerated() {
-        let isLast = index == captions.count - 1
+      for (index, wanted) in shown.enumerated() {
+        let isLast = index == shown.count - 1
         try terminal.type(index == 0 ? "" : "\r", until: isLast ? " end ─" : "line \(index + 1) of")
-        let wanted = Self.namedPanes.filter {
-          caption.contains(" " + $0.key) || caption.contains("(" + $0.key)
-        }.values
         let isRight = terminal.wait(upToMilliseconds: 2000) { screen in
           wanted.allSatisfy { screen.contains($0) } && Self.cropping(in: screen.text) == nil
+            && screen.text.joined().firstMatch(of: /┤ step \d/) == nil
         }
         #expect(isRight, "\(wanted)\n\(terminal.screen.text.joined(separator: "\n"))")
       }
-      if name == "isolation" { #expect(terminal.screen.contains("1 committed, 1 aborted")) }
+    }
+  }
+
+  @Test(arguments: [
+    (#"\panes wal"#, "kv> SET a 1", ["+0/0  SET a 1"]),
+    (#"\panes memtable"#, #"cql> \sample shop"#, ["memtable ─ cql:shop.", "│+"]),
+    (#"\panes ring"#, #"cql@cluster> \sample shop"#, ["RF 3", "◆──●n"]),
+    (#"\compare ONE vs QUORUM"#, #"cql~compare> \load 50/s"#, ["│ ok  ", #"> \partition n1"#]),
+  ])
+  func `one line reaches a picture from a cold start, and offers the next`(
+    line: String, offer: String, shown: [String]
+  ) throws {
+    try play(line, at: (80, 24)) { terminal in
+      try terminal.type("", until: offer)
+      for (index, text) in shown.enumerated() {
+        try terminal.type(index == 0 ? "\r" : "", until: text)
+      }
+    }
+  }
+
+  @Test func `a session with data keeps its family, and typing replaces an offer`() throws {
+    try play(#"\panes wal"#, at: (80, 24)) { terminal in
+      try terminal.type("", until: "kv> SET a 1")
+      try terminal.type("SET b 2\r\r\\panes ring\r", until: "needs a cluster")
+      try terminal.type("\\compare ONE vs QUORUM\r", until: "settings of cql")
+      try terminal.type("KEYS *\r", until: #"1) "b""#)
+      #expect(!terminal.screen.contains("SET a 1"))
     }
   }
 

@@ -9,8 +9,25 @@ import EngineAPI
 struct LoadChart {
   private typealias Interval = LoadViewModel.Interval
 
+  /// What follows each row's bars. The raw value is its width.
+  enum Totals: Int {
+    case none = 0
+    case brief = 12
+    case withScale = 21
+  }
+
+  /// One quantity over time.
+  private struct Series {
+    let label: String
+    let total: FigureText
+    /// What a full bar stands for.
+    let top: String
+    let bars: [Bar]
+    /// Whether it shows a harm that has occurred on some side.
+    var isHarm = false
+  }
+
   private static let blocks = Array(" ▁▂▃▄▅▆▇█")
-  private static let totalsColumns = 21
   /// The least distance between two labels of the time axis.
   private static let tickColumns = 6
 
@@ -18,7 +35,7 @@ struct LoadChart {
   /// This view and those that share its scales.
   private let all: [LoadViewModel]
   private let columns: Int
-  private let hasTotals: Bool
+  private let totals: Totals
   private let longestQueue: Int
   private let intervalsPerColumn: Int
   /// The number of columns that have scrolled out to the left.
@@ -26,11 +43,11 @@ struct LoadChart {
   private var cells: [(sum: Interval, milliseconds: Int)] = []
 
   /// - Parameter width: the columns for the labels, the bars and the totals.
-  init(_ view: LoadViewModel, width: Int, peers: [LoadViewModel], hasTotals: Bool) {
+  init(_ view: LoadViewModel, width: Int, peers: [LoadViewModel], totals: Totals) {
     let all = peers + [view]
     let labelColumns = (view.gauges.map(\.label) + ["waiting"]).map(\.count).max() ?? 0
-    let columns = max(8, width - labelColumns - 2 - (hasTotals ? Self.totalsColumns : 0))
-    self.hasTotals = hasTotals
+    let columns = max(8, width - labelColumns - 2 - totals.rawValue)
+    self.totals = totals
     longestQueue = max(view.rate, all.flatMap(\.intervals).map(\.waiting).max() ?? 0)
     let count = all.map(\.intervals.count).max() ?? 0
     // A column without an arrival would look like an outage.
@@ -63,61 +80,112 @@ struct LoadChart {
     }
   }
 
+  /// All rows.
   /// - Parameter height: the number of lines for the acknowledged requests.
   func notes(height: Int) -> [FigureNote] {
-    var notes: [FigureNote] = []
-    func add(_ label: String, _ total: FigureText, top: String, height: Int = 1, _ bars: [Bar]) {
-      for row in (0..<height).reversed() {
-        var text = line(bars, row: row, of: height)
-        if hasTotals, row == 0 {
-          text.append(String(repeating: " ", count: columns - bars.count + 1))
-          text.append("\(total) \("(█ \(top))", .dim)" as FigureText)
-        }
-        notes.append(FigureNote(row == 0 ? label : "", text))
+    series.flatMap { notes(of: $0, height: $0.label == "ok" ? height : 1) }
+      + [FigureNote("time", FigureText(axis, .dim))] + markLines.map { FigureNote("", $0) }
+  }
+
+  /// Exactly this many lines, and the same rows for all views that share the scales. The
+  /// acknowledged requests, the harms and the faults come first.
+  func notes(fitting rowCount: Int) -> [FigureNote] {
+    let series = series
+    let harms = series.filter(\.isHarm).map(\.label)
+    let others = series.map(\.label).filter { $0 != "ok" && !harms.contains($0) }
+    let markCount = min(3, ((all.map(\.marks.count).max() ?? 0) + 1) / 2)
+    // Each mention is one line. The parts of a list keep their order of importance.
+    let wishes: [[String]] = [
+      ["ok"], Array(harms.prefix(2)), ["marks"], Array(harms.dropFirst(2)), ["time", "ok"],
+      markCount > 1 ? ["marks"] : [], others, ["ok"], harms, markCount > 2 ? ["marks"] : [],
+      ["ok"], harms, ["ok", "ok"],
+    ]
+    let granted = wishes.joined().prefix(max(1, rowCount))
+    func height(_ label: String) -> Int { granted.count { $0 == label } }
+    let marks = (markLines + ["", "", ""]).prefix(height("marks")).map { FigureNote("", $0) }
+    let lines =
+      series.flatMap { notes(of: $0, height: height($0.label)) }
+      + (height("time") > 0 ? [FigureNote("time", FigureText(axis, .dim))] : []) + marks
+    // The bars begin in the same column whichever rows are shown.
+    let padded = lines.map { note in
+      FigureNote(
+        note.label + String(repeating: " ", count: max(0, 7 - note.label.count)), note.text)
+    }
+    return padded + Array(repeating: FigureNote("", ""), count: max(0, rowCount - padded.count))
+  }
+
+  private func notes(of series: Series, height: Int) -> [FigureNote] {
+    (0..<height).reversed().map { row in
+      var text = line(series.bars, row: row, of: height)
+      if totals != .none, row == 0 {
+        text.append(String(repeating: " ", count: columns - series.bars.count + 1))
+        text.append(series.total)
+        if totals == .withScale { text.append(" (█ \(series.top))", .dim) }
       }
+      return FigureNote(row == 0 ? series.label : "", text)
     }
-    func addRate(_ label: String, _ total: Int, _ role: Figure.Role, _ count: (Interval) -> Int) {
-      let bars = cells.map { Bar(share(of: count($0.sum), in: $0.milliseconds), role) }
-      add(label, "\(total, total > 0 ? role : .dim)", top: topRate, bars)
+  }
+
+  private var series: [Series] {
+    var found = view.gauges.map {
+      Series(label: $0.label, total: "\($0.text)", top: $0.peakText, bars: bars(of: $0))
     }
-    for gauge in view.gauges {
-      add(gauge.label, "\(gauge.text)", top: gauge.peakText, bars(of: gauge))
-    }
-    add(
-      "ok", "\(view.acknowledged, .good)", top: topRate, height: height,
-      cells.map {
-        (share(of: $0.sum.acknowledged, in: $0.milliseconds), $0.sum.lost > 0 ? .bad : .good)
-      })
-    if all.contains(where: { $0.lost > 0 }) { addRate("lost", view.lost, .bad, \.lost) }
-    if all.contains(where: { $0.staleReads ?? 0 > 0 }) {
-      addRate("stale", view.staleReads ?? 0, .warning, \.stale)
-    }
-    addRate("errors", view.failed, .bad, \.failed)
-    if all.contains(where: { $0.retried > 0 }) {
-      let rates = all.flatMap(\.intervals).map { $0.retried * 1000 / view.intervalMilliseconds }
-      let top = max(view.rate, rates.max() ?? 0)
-      add(
-        "retries", "\(view.retried, .warning)", top: "\(top)/s",
-        cells.map {
-          (Double($0.sum.retried * 1000) / Double(top * max(1, $0.milliseconds)), .warning)
-        })
-    }
-    add(
-      "waiting", "\(view.waiting, view.waiting > 1 ? .warning : .dim)", top: "\(longestQueue)",
-      cells.map {
+    found.append(
+      Series(
+        label: "ok", total: "\(view.acknowledged, .good)", top: topRate,
+        bars: cells.map {
+          (share(of: $0.sum.acknowledged, in: $0.milliseconds), $0.sum.lost > 0 ? .bad : .good)
+        }))
+    found += [
+      rate("lost", .bad, total: \.lost, \.lost),
+      rate("stale", .warning, total: { $0.staleReads ?? 0 }, \.stale),
+    ].filter(\.isHarm)
+    found.append(rate("errors", .bad, total: \.failed, \.failed))
+    if all.contains(where: { $0.retried > 0 }) { found.append(retries) }
+    found.append(waiting)
+    return all.contains { $0.p99Milliseconds > 0 } ? found + [latency] : found
+  }
+
+  private func rate(
+    _ label: String, _ role: Figure.Role, total: (LoadViewModel) -> Int, _ count: (Interval) -> Int
+  ) -> Series {
+    Series(
+      label: label, total: "\(total(view), total(view) > 0 ? role : .dim)", top: topRate,
+      bars: cells.map { Bar(share(of: count($0.sum), in: $0.milliseconds), role) },
+      isHarm: all.contains { total($0) > 0 })
+  }
+
+  private var retries: Series {
+    let rates = all.flatMap(\.intervals).map { $0.retried * 1000 / view.intervalMilliseconds }
+    let top = max(view.rate, rates.max() ?? 0)
+    return Series(
+      label: "retries", total: "\(view.retried, .warning)", top: "\(top)/s",
+      bars: cells.map {
+        (Double($0.sum.retried * 1000) / Double(top * max(1, $0.milliseconds)), .warning)
+      }, isHarm: true)
+  }
+
+  private var waiting: Series {
+    let peak = view.intervals.map(\.waiting).max() ?? 0
+    let total: FigureText =
+      totals == .brief && peak > 1
+      ? "\("peak", .dim) \(peak, .warning)" : "\(view.waiting, view.waiting > 1 ? .warning : .dim)"
+    return Series(
+      label: "waiting", total: total, top: "\(longestQueue)",
+      bars: cells.map {
         ($0.sum.waiting > 1 ? Double($0.sum.waiting) / Double(longestQueue) : 0, .warning)
-      })
-    if all.contains(where: { $0.p99Milliseconds > 0 }) {
-      let bars = cells.map { sum, _ -> Bar in
-        // Each level is four times the one below, from 1 ms to over 4 s.
-        let bits = Int.bitWidth - (sum.slowestMicroseconds / 1000).leadingZeroBitCount
-        return (sum.acknowledged == 0 ? 0 : Double((bits + 3) / 2) / 8, .accent)
-      }
-      add(
-        "latency", "\("p99", .dim) \(LoadViewModel.text(view.p99Milliseconds))", top: "4 s+", bars)
+      }, isHarm: all.contains { $0.intervals.contains { $0.waiting > max(1, view.rate / 4) } })
+  }
+
+  private var latency: Series {
+    let bars = cells.map { sum, _ -> Bar in
+      // Each level is four times the one below, from 1 ms to over 4 s.
+      let bits = Int.bitWidth - (sum.slowestMicroseconds / 1000).leadingZeroBitCount
+      return (sum.acknowledged == 0 ? 0 : Double((bits + 3) / 2) / 8, .accent)
     }
-    return notes + [FigureNote("time", FigureText(axis, .dim))]
-      + markLines.map { FigureNote("", $0) }
+    return Series(
+      label: "latency", total: "\("p99", .dim) \(LoadViewModel.text(view.p99Milliseconds))",
+      top: "4 s+", bars: bars)
   }
 
   private var columnMilliseconds: Int { view.intervalMilliseconds * intervalsPerColumn }

@@ -1,5 +1,6 @@
 import EngineAPI
 import Experiments
+import Simulation
 
 /// The histories of a family's loads, and their verdicts. Loads on the same data share a history.
 package struct LoadChecks: Sendable {

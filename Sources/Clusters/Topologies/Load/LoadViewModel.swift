@@ -219,7 +219,7 @@ package struct LoadViewModel: ViewModel {
   }
 
   /// The rate of the loads that are sending, or else that of the last ones.
-  var rate: Int {
+  package var rate: Int {
     let sending = loads.filter(\.isSending)
     return max(1, (sending.isEmpty ? loads : sending).reduce(0) { $0 + $1.rate })
   }
@@ -318,11 +318,13 @@ package struct LoadViewModel: ViewModel {
 
   package func figure() -> Figure {
     let isSending = loads.contains(where: \.isSending)
-    let chart = LoadChart(self, width: columns - 2, peers: [], hasTotals: columns >= 60)
+    let chart = LoadChart(
+      self, width: columns - 2, peers: [], totals: columns >= 60 ? .withScale : .none)
     // In a pane, the marks and two lines of the claim take priority over details and tall bars.
     let spareRows = rows.map { $0 - 2 - chart.notes(height: 1).count }
     let details = Array(details.prefix(max(0, spareRows ?? .max)))
     var notes = chart.notes(height: spareRows.map { max(1, min(3, 1 + $0 - details.count)) } ?? 3)
+    if let rows, notes.count > rows - 2 { notes = chart.notes(fitting: rows - 2) }
     notes += details
     if let untracked, missingWrites == nil {
       notes.append(FigureNote("", "\("not tracked: \(untracked)", .warning)"))
@@ -346,15 +348,20 @@ package struct LoadViewModel: ViewModel {
 
   /// What a full bar stands for in the strips of these views.
   package static func scaleText(of views: [LoadViewModel]) -> String? {
-    views.first.map { LoadChart($0, width: 0, peers: views, hasTotals: false).scaleText }
+    views.first.map { LoadChart($0, width: 0, peers: views, totals: .none).scaleText }
   }
 
-  /// The chart without totals, one line per row.
+  /// The chart alone.
   /// - Parameters:
   ///   - columns: the width with the labels.
+  ///   - rows: the height in a pane; nil for one line per row, without totals.
   ///   - peers: the views beside this one, whose bars must be comparable.
-  package func strip(columns: Int, sharingScaleWith peers: [LoadViewModel] = []) -> Figure {
-    .notes(LoadChart(self, width: columns, peers: peers, hasTotals: false).notes(height: 1))
+  package func strip(columns: Int, rows: Int? = nil, sharingScaleWith peers: [LoadViewModel] = [])
+    -> Figure
+  {
+    let totals: LoadChart.Totals = rows != nil && columns >= 50 ? .brief : .none
+    let chart = LoadChart(self, width: columns, peers: peers, totals: totals)
+    return .notes(rows.map(chart.notes(fitting:)) ?? chart.notes(height: 1))
   }
 
   package static func text(_ milliseconds: Double) -> String {

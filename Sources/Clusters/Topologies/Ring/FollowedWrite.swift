@@ -6,6 +6,8 @@ package protocol LogStructuredReplica: Replica {
   /// Positions in the commit log: its oldest record, the end of the synced part, and its end.
   var logPositions: (start: UInt64, synced: UInt64, end: UInt64) { get }
   func locate(_ update: PartitionData) throws(EngineError) -> WriteLocation
+  /// The storage of a write's table, whether or not this node has the write.
+  func storage(following update: PartitionData) -> NodeStorage
 }
 
 /// Where a replica stores the cells of one write, among the rest of their table.

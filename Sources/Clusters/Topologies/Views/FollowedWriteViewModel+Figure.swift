@@ -3,30 +3,92 @@ import EngineAPI
 extension FollowedWriteViewModel {
   private static let sstableCountMax = 3
 
-  /// The ring, and beside it one row for each replica, in the order in which a write is stored.
+  /// The widths beside the small and the large circle: of the circle, and of each node's column.
+  private static let columns = (small: (ring: 22, node: 16), large: (ring: 30, node: 19))
+
+  /// The ring, and beside it a column for each replica, in the order in which a write is stored.
   ///
-  ///       ⡠⠒●⠒⢄      node        commit log    memtable  SSTables
-  ///      ○     ◆     n1 up       ◆ not synced  ◆ 12%     #1 #2
-  ///       ⠑⠤●⠤⠊      n3 stopped  hint on n1
+  ///       ⡠⠒●⠒⢄     │ n1 ● replica 3 │ n3 ● replica 1
+  ///      ●     ◆    │┄ commit log ┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄
+  ///       ⠑⠤●⠤⠊     │+✓ 1 qty=9      │+· 1 qty=9
   func figure() -> Figure {
-    let ring = RingDrawing(
-      nodes: nodes, key: key, replicationFactor: key == nil ? nil : replicas.count)
-    let invitation = FigureText(
-      "Write a row, and this view follows it to each replica's disk.", .dim)
-    let details: [Figure] =
-      [table, .text(""), .notes(key == nil ? [.init("", invitation)] : notes)]
     let keys =
       Figure.Key.nodeFaults + [
         .init("w", "wait 1 s", "\\advance 1s"), .init("f", "flush", "\\flush"),
         .init("c", "compact", "\\compact"),
       ]
-    return .panel(
-      Figure.Panel(
-        title: "write", subject: key == nil ? family : "\(family):\(subject)",
-        facts: key == nil
-          ? [] : [isFromLoad ? "◆ marks a write of the load" : "◆ marks the last write"],
-        body: .beside([ring.figure, .stack(details)]), claim: claim, keys: keys,
-        participants: nodes.map(\.name)))
+    let invitation = Figure.notes([
+      .init("", FigureText("Write a row, and this view follows it to each replica's disk.", .dim))
+    ])
+    let body: Figure =
+      key == nil
+      ? .beside([ring.circle(rows: 7), invitation])
+      : .stack([picture(.small, of: replicas.map(\.name)), .notes(notes)])
+    var panel = Figure.Panel(
+      title: "write", subject: key == nil ? family : "\(family):\(subject)",
+      facts: key == nil
+        ? [] : [isFromLoad ? "+ marks a write of the load" : "+ marks the last write"],
+      body: body, claim: claim, keys: keys, participants: nodes.map(\.name))
+    panel.forms = [.init(.point, key == nil ? invitation : summary)] + pictures
+    return .panel(panel)
+  }
+
+  private var ring: RingDrawing {
+    RingDrawing(nodes: nodes, key: key, replicationFactor: key == nil ? nil : replicas.count)
+  }
+
+  /// The small forms leave out the nodes that are no replicas.
+  private var pictures: [Figure.Form] {
+    let all = nodes.map(\.name)
+    let own = key == nil ? Array(all.prefix(3)) : replicas.map(\.name)
+    func form(_ worth: Figure.Worth, _ size: StorageGrid.Size, _ names: [String]) -> Figure.Form {
+      let columns = size.listsSSTables ? Self.columns.large : Self.columns.small
+      let ring = columns.ring + (size == .huge ? 8 : 0)
+      return .init(worth, columnsMin: ring + columns.node * names.count, picture(size, of: names))
+    }
+    return [
+      form(.context, .tiny, own), form(.context, .small, own), form(.detail, .large, own),
+      form(.detail, .large, all), form(.detail, .huge, all),
+    ]
+  }
+
+  private func picture(_ size: StorageGrid.Size, of names: [String]) -> Figure {
+    var ring = ring
+    var lines = ring.walk(isShort: !size.listsSSTables)
+    if size.listsSSTables, let key {
+      ring.storedKeys = storedKeys.filter { $0.token != key.token }
+      let names: [FigureText] = [
+        "\("key", .dim)   \("◆ \(key.text.prefix(20))", .accent)", "\("token", .dim) \(key.token)",
+      ]
+      lines = names + [""] + lines + ["", outcome]
+    } else if size != .tiny, key != nil {
+      lines.append(shortOutcome)
+    }
+    let left = Figure.stack([
+      ring.circle(rows: size.circleRows), .notes(lines.map { .init("", $0) }),
+    ])
+    return .beside([left, .grid(StorageGrid(self, size: size).figure(of: names))])
+  }
+
+  /// The partition keys in the memtables and SSTables, if they are few.
+  private var storedKeys: [(text: String, token: Int64)] {
+    let rows = storage.compactMap(\.self).flatMap { $0.memtable + $0.sstables.flatMap(\.rows) }
+    let keys = Dictionary(rows.map { ($0.token, String($0.key.prefix { $0 != ":" })) }) { $1 }
+    return keys.count > 16 ? [] : keys.map { ($0.value, $0.key) }.sorted { $0.1 < $1.1 }
+  }
+
+  private var summary: Figure {
+    let walk = ring.walk(isShort: true).first ?? ""
+    return .stack([.notes([.init("key \(key?.text ?? "")", "\(walk)  \(shortOutcome)")]), table])
+  }
+
+  private var shortOutcome: FigureText {
+    switch isAcknowledged {
+    case true?:
+      "\("✓ " + level, .good): \(acknowledgers.isEmpty ? "a hint" : acknowledgers.inProse)"
+    case false?: FigureText("✗ \(level) timed out", .bad)
+    case nil: FigureText("\(level) waits", .warning)
+    }
   }
 
   private var table: Figure {
@@ -73,16 +135,17 @@ extension FollowedWriteViewModel {
     return [log, memtable, FigureText(joining: files, separator: " ")]
   }
 
-  private var notes: [FigureNote] {
+  private var outcome: FigureText {
     let responses = acknowledgers.isEmpty ? "a hint" : acknowledgers.inProse
     let counts = "\(level) needs \(requiredCount)"
-    let outcome: FigureText =
-      switch isAcknowledged {
-      case true?:
-        "\("✓ acknowledged", .good): \(counts), got \(responses)"
-      case false?: "\("✗ timed out", .bad): \(counts), got \(acknowledgers.inProse)"
-      case nil: "\("waiting", .warning): \(counts)"
-      }
+    return switch isAcknowledged {
+    case true?: "\("✓ acknowledged", .good): \(counts), got \(responses)"
+    case false?: "\("✗ timed out", .bad): \(counts), got \(acknowledgers.inProse)"
+    case nil: "\("waiting", .warning): \(counts)"
+    }
+  }
+
+  private var notes: [FigureNote] {
     var notes = [
       FigureNote("write", "\("◆ key \(key?.text ?? "")", .accent): \(value)"),
       FigureNote("client", outcome),

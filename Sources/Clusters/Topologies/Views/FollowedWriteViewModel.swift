@@ -44,6 +44,8 @@ struct FollowedWriteViewModel: ViewModel {
   var durableHintHolders: [String] = []
   var nodes: [RingViewModel.Node]
   var key: RingViewModel.Key?
+  /// The table's storage on each of the ``nodes``; nil for a stopped one.
+  var storage: [NodeStorage?] = []
 
   init(_ cluster: RingCluster) throws(EngineError) {
     family = cluster.family.name
@@ -59,7 +61,13 @@ struct FollowedWriteViewModel: ViewModel {
     let (update, operation) = (write.update, write.operation)
     let keyText = String(inspection.keyText(of: update, in: cluster).prefix(120))
     (subject, isFromLoad) = (table.qualifiedName, write.isLoad)
-    key = RingViewModel.Key(text: keyText, token: update.token, replicas: [], reads: [])
+    let owners = cluster.placement.replicas(of: update.token, table.strategy).map {
+      RingViewModel.KeyReplica(name: cluster.members[$0].name, state: "", hintHolders: [])
+    }
+    key = RingViewModel.Key(text: keyText, token: update.token, replicas: owners, reads: [])
+    storage = cluster.present.map {
+      ($0.replica as? any LogStructuredReplica)?.storage(following: update)
+    }
     value = inspection.valueText(of: update, in: cluster).replacing(/\s@-?\d+$/, with: "")
     if value.count > 60 { value = value.prefix(59) + "…" }
     (level, requiredCount) = (operation.plan.level.name, operation.plan.requirement.count)
@@ -128,19 +136,28 @@ struct FollowedWriteViewModel: ViewModel {
     replicas.filter(test).map(\.name)
   }
 
-  /// Why no replica has the write.
-  private var absence: String {
-    let (lost, hinted) = (names { $0.log == .lost }, replicas.flatMap(\.hintHolders))
-    if let holder = hinted.first {
-      return "only a hint on \(holder) has the write, and a power failure now would lose it"
+  /// The flush or compaction that has just put the write into a replica's newest SSTable.
+  func merge(on name: String) -> NodeStorage.Merge? {
+    guard let index = nodes.firstIndex(where: { $0.name == name }), index < storage.count,
+      let merge = storage[index]?.lastMerge,
+      replicas.first(where: { $0.name == name })?.location?.sstables.contains(merge.output) == true
+    else { return nil }
+    return merge
+  }
+
+  private var flushSummary: String? {
+    let flushed = replicas.compactMap { replica in
+      merge(on: replica.name).flatMap { $0.wasFull ? (name: replica.name, number: $0.output) : nil }
     }
-    if isAcknowledged == nil { return "the write is on its way to the replicas" }
-    if replicas.contains(where: { $0.log == .discarded }) {
-      return "no replica has the write, because it has been purged or truncated"
-    }
-    return lost.isEmpty
-      ? "no replica has received the write"
-      : "the write is lost, because \(lost.inProse) did not keep it on disk"
+    guard let first = flushed.first else { return nil }
+    let cause =
+      flushed.count == 1
+      ? "\(first.name)'s memtable was full, so the write is already in SSTable #\(first.number)"
+      : "the memtables of \(flushed.map(\.name).inProse) were full, so the write is already in SSTables"
+    let pending = names { $0.hasWrite && !$0.isDurable }
+    guard !pending.isEmpty else { return cause }
+    let rest = pending.count == 1 ? "has not synced it" : "have not synced it"
+    return "\(cause); \(pending.inProse) \(rest) to disk yet"
   }
 
   var claim: Claim? {
@@ -153,7 +170,9 @@ struct FollowedWriteViewModel: ViewModel {
     }
     let durable = names(where: \.isDurable)
     let words: String
-    if !durable.isEmpty {
+    if let flush = flushSummary {
+      words = flush
+    } else if !durable.isEmpty {
       words =
         "the write would survive a power failure, because it is on the disk of \(durable.inProse)"
     } else if !durableHintHolders.isEmpty {

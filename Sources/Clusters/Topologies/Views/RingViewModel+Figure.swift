@@ -41,18 +41,58 @@ extension RingViewModel {
 
   private var shownKey: Key? { key ?? lastKey }
 
-  /// The circle, the nodes and the consistency levels come first, so that a small pane shows them.
+  private var drawing: RingDrawing {
+    var drawing = RingDrawing(nodes: nodes, key: shownKey, replicationFactor: replicationFactor)
+    if let movement, movement.isJoin, movement.isLatest, key == nil {
+      drawing.newNode = movement.node
+    }
+    return drawing
+  }
+
+  /// The circle, the nodes and the consistency levels, and under them the key's walk.
   func figure() -> Figure {
-    let circle = RingDrawing(nodes: nodes, key: shownKey, replicationFactor: replicationFactor)
+    let drawing = drawing
     let tokenCount = nodes.map(\.tokens.count).max() ?? 0
     let facts = [counted(nodes.count, "node"), "\(counted(tokenCount, "token")) each"]
     let keys =
       Figure.Key.nodeFaults + [.addNode, .init("k", "key", "\\view ring ", isDraft: true), .wait]
-    return .panel(
-      Figure.Panel(
-        title: "ring", subject: subject, facts: facts,
-        body: .stack([.beside([circle.figure, .stack([nodeTable] + levels)]), .notes(notes)]),
-        claim: claim, keys: keys, participants: nodes.map(\.name)))
+    func picture(rows: Int, _ notes: [FigureNote]) -> Figure {
+      .stack([.beside([drawing.circle(rows: rows), .stack([nodeTable] + levels)]), .notes(notes)])
+    }
+    var panel = Figure.Panel(
+      title: "ring", subject: subject, facts: facts, body: picture(rows: 9, notes), claim: claim,
+      keys: keys, participants: nodes.map(\.name))
+    let states = FigureText(
+      joining: nodes.map { "\($0.name) \(Self.state(of: $0))" }, separator: "  ")
+    let isUnrolled = briefNotes.isEmpty && nodes.allSatisfy { $0.tokens.count == 1 }
+    let point = Figure.notes(briefNotes + [FigureNote("nodes", states)])
+    panel.forms = [
+      .init(.point, isUnrolled ? .stack([drawing.circle(), point]) : point),
+      .init(.context, columnsMin: 48, picture(rows: 7, Array(briefNotes.prefix(1)))),
+      .init(.context, columnsMin: 48, picture(rows: 7, notes)),
+      .init(.detail, panel.body),
+      .init(.detail, columnsMin: 72, picture(rows: 13, notes)),
+    ]
+    return .panel(panel)
+  }
+
+  /// The point of the picture: the range that has moved, or else the key's walk.
+  private var briefNotes: [FigureNote] {
+    if let note = joinNote { return [note] }
+    guard let key = shownKey, case let lines = drawing.walk(), !lines.isEmpty else { return [] }
+    return [
+      FigureNote("walk", "\(lines[0])  \("clockwise from key \(key.text)", .dim)"),
+      FigureNote("", lines[1]),
+    ]
+  }
+
+  private var joinNote: FigureNote? {
+    guard let movement, let former = drawing.formerOwner else { return nil }
+    let text =
+      movement.isFinished
+      ? "\(movement.node) took over the thick arc from \(former); no other token moved"
+      : "\(movement.node) will take over the thick arc from \(former) as time passes"
+    return FigureNote("join", FigureText(text))
   }
 
   // MARK: - Nodes
@@ -156,6 +196,7 @@ extension RingViewModel {
       let shares = outages.map { "at \($0.level) for \($0.share)" }.inProse
       notes.append(.init("outage", FigureText("reads fail \(shares) of the ring", .bad)))
     }
+    if let joinNote { notes.append(joinNote) }
     if let movement { notes.append(.init("streaming", FigureText(Self.text(of: movement)))) }
     return notes
   }
@@ -173,6 +214,7 @@ extension RingViewModel {
       FigureNote(
         "replicas", replicas.isEmpty ? "none" : .init(joining: replicas, separator: " → ")),
     ]
+    notes += zip(["walk", ""], drawing.walk()).map(FigureNote.init)
     if key.reads.isEmpty {
       notes.append(.init("reads", FigureText("\(coordinator) is not accepting clients", .bad)))
     }

@@ -62,6 +62,8 @@ struct RingViewModel: ViewModel {
     var node: String
     var isJoin: Bool
     var isFinished: Bool
+    /// Whether no statement has run since it began.
+    var isLatest: Bool
     /// The data streamed between nodes, summed over all tables.
     var transfers: [Transfer]
   }
@@ -202,7 +204,9 @@ struct RingViewModel: ViewModel {
     }
     return Movement(
       node: cluster.members[movement.node].name, isJoin: movement.isJoin,
-      isFinished: movement.isFinished, transfers: transfers)
+      isFinished: movement.isFinished,
+      isLatest: !movement.isFinished || movement.precedingRun === cluster.lastRun,
+      transfers: transfers)
   }
 
   private static func nextOwnership(_ strategy: ReplicationStrategy, in cluster: RingCluster)

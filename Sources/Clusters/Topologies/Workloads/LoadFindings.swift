@@ -41,7 +41,7 @@ package struct LoadFindings: Equatable, Sendable {
   /// The first stale reads, for ``attribute(toLosses:)``.
   private var staleSamples: [StaleRead] = []
   /// The reads that missed only writes which a fault had destroyed. They are not counted as stale.
-  private(set) var readsOfLostWrites = 0
+  package private(set) var readsOfLostWrites = 0
   package var staleWitness: String?
   package var orderWitness: String?
   package var missingWitness: String?

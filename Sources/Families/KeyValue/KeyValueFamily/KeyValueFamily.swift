@@ -49,6 +49,7 @@ private let shellSupport: ShellSupport = {
     ).sites(in: WordSyntax.body(of: text))
   }
   shell.example = "SET greeting hello"
+  shell.firstWrite = "SET a 1"
   shell.clientPrograms = ["redis-cli**", "valkey-cli**"]
   for policy in ["always", "everysec", "no"] {
     shell.namedSettings["appendfsync \(policy)"] = "CONFIG SET appendfsync \(policy)"

@@ -46,6 +46,8 @@ private let shellSupport: ShellSupport = {
     }
   }
   shell.example = "DESCRIBE KEYSPACES;"
+  // With one token for each node, a reader can follow the walk on the circle.
+  for view in ["ring", "write"] { shell.viewTopologies[view] = "cluster nodes=4 tokens=1" }
   shell.clientPrograms = ["cqlsh**"]
   shell.typicalStatements = ["create keyspace **"]
   shell.hasFullGrammar = true

@@ -110,6 +110,7 @@ extension LineEditor {
   ]
 
   private func submit() -> Int32 {
+    if buffer.scalars.isEmpty, let offer = editing.assistant.offer { change { $0.insert(offer) } }
     let now = buffer
     guard now.isBlank || editing.assistant.isComplete(now.text) else {
       change { $0.insert("\n") }

@@ -72,6 +72,9 @@ extension LineEditor {
 
   /// The ghost text for a buffer: a syntax hint, or else the rest of a matching history entry.
   func ghost(after buffer: EditBuffer) -> Ghost? {
+    if buffer.scalars.isEmpty, let offer = editing.assistant.offer {
+      return Ghost(shown: offer + "  (Enter runs it)", accepted: offer)
+    }
     guard buffer.isAtEnd, !buffer.isBlank, editing.fold == nil else { return nil }
     let text = buffer.text
     guard text.utf8.count <= Self.highlightedSizeBytesMax else { return nil }

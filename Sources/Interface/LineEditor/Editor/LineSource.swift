@@ -15,6 +15,8 @@ public protocol LineAssistant: AnyObject {
   func suggestions(for text: String) -> [CompletionList.Candidate]
   /// Whether an entry of the history may be suggested at this prompt.
   func fits(historyEntry: String) -> Bool
+  /// A line that an empty prompt shows in gray. Enter runs it, and typing replaces it.
+  var offer: String? { get }
 }
 
 extension LineAssistant {
@@ -22,6 +24,8 @@ extension LineAssistant {
   public func suggestions(for text: String) -> [CompletionList.Candidate] { [] }
   /// By default, every entry fits.
   public func fits(historyEntry: String) -> Bool { true }
+  /// By default, nothing is offered.
+  public var offer: String? { nil }
 }
 
 /// The result of reading one statement from a user or a file.

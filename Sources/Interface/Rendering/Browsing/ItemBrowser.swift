@@ -81,6 +81,9 @@ public struct ItemBrowser {
   /// Stops marking a log's records, because its engine has been replaced.
   public mutating func forgetLogEnd() { (logEnd, oldLogEnd, isAtLogEnd) = (nil, nil, true) }
 
+  /// Notes that the view has no items, so that a log's first records are marked as new.
+  public mutating func noteEmptiness() { logEnd = 0 }
+
   /// Opens an item of the current list.
   /// - Returns: false if it has nothing more to show.
   public mutating func open(_ key: String, in root: ItemList) throws(EngineError) -> Bool {

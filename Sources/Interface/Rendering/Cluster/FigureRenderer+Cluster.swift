@@ -51,6 +51,16 @@ extension FigureRenderer {
     return lines + events + Array(repeating: StyledLine(), count: gap) + notes
   }
 
+  /// The rows that a cluster's boxes and one message take beyond its list of nodes.
+  func boxRowCount(of cluster: FigureCluster) -> Int {
+    guard !cluster.nodes.isEmpty else { return 0 }
+    let grid = NodeGrid(cluster.nodes, width: width)
+    guard grid.hasRoomForWires else { return 0 }
+    let hasNotes = !(cluster.clientNotes + cluster.cutNotes + cluster.notes).isEmpty
+    let count = grid.rows.count * (grid.contentCount + 2) + (hasNotes ? 3 : 4)
+    return max(0, count - cluster.nodes.count)
+  }
+
   private func legendLines(_ legend: [FigureText]) -> [StyledLine] {
     var lines: [StyledLine] = []
     for item in legend.map({ StyledLine($0, .dim) }) {
@@ -84,8 +94,7 @@ extension FigureRenderer {
   /// Stacks figures. A cluster gets the height that the others leave.
   func lines(stacking figures: [Figure]) -> [StyledLine] {
     guard height != nil, let index = figures.firstIndex(where: \.fillsHeight) else {
-      guard overflow != .scrolls else { return figures.flatMap { lines(of: $0) } }
-      return figures.reduce(into: []) { $0 += shortened(by: $0.count).lines(of: $1) }
+      return figures.flatMap { lines(of: $0) }
     }
     let above = figures[..<index].flatMap { lines(of: $0) }
     let below = figures[(index + 1)...].flatMap { lines(of: $0) }
@@ -95,11 +104,14 @@ extension FigureRenderer {
 
 extension Figure {
   /// Whether the figure adapts to the height of its pane, instead of scrolling.
-  var fillsHeight: Bool {
+  var fillsHeight: Bool { cluster != nil }
+
+  /// Its picture of a cluster, if it has one.
+  package var cluster: FigureCluster? {
     switch self {
-    case .cluster: true
-    case .stack(let parts): parts.contains(where: \.fillsHeight)
-    default: false
+    case .cluster(let cluster): cluster
+    case .stack(let parts): parts.lazy.compactMap(\.cluster).first
+    default: nil
     }
   }
 }

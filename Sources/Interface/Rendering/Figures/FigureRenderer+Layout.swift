@@ -23,6 +23,9 @@ extension FigureRenderer {
   /// Lays out figures from left to right, each in the remaining width. A figure starts a new row if
   /// it would wrap more there than at the full width.
   func lines(beside figures: [Figure]) -> [StyledLine] {
+    if figures.count == 2, case .grid(let grid) = figures[1] {
+      return lines(of: grid, beside: figures[0])
+    }
     var finished: [StyledLine] = []
     var row: [StyledLine] = []
     for figure in figures {
@@ -41,12 +44,7 @@ extension FigureRenderer {
         row[index].append(line)
       }
     }
-    guard overflow != .scrolls, !finished.isEmpty, let first = figures.first else {
-      return finished + row
-    }
-    // Above the other figures, the first one gets only the height that they leave.
-    let others = lines(beside: Array(figures.dropFirst()))
-    return shortened(by: others.count).lines(of: first) + others
+    return finished + row
   }
 
   private func fitted(_ figure: Figure, whole: [StyledLine], after start: Int, rowCount: Int)

@@ -19,22 +19,14 @@ struct FigureRenderer {
   static let widthMin = 20
 
   let width: Int
-  /// The height of the target pane in rows. Drawings adapt to it, and lists scroll.
+  /// The height of the target pane in rows, which a cluster fills; nil outside a pane.
   let height: Int?
   let glyphs: FigureGlyphs
-  let overflow: Overflow
+  /// Drawings have a smaller form for each lesser worth.
+  let worth: Figure.Worth
 
-  /// What happens to a drawing that is taller than `height`.
-  enum Overflow {
-    case scrolls
-    /// It takes a smaller form if it has one, and otherwise scrolls.
-    case shrinks
-    /// It takes a smaller form, or else gives way to a note.
-    case neverScrolls
-  }
-
-  init(width: Int, height: Int? = nil, usesASCII: Bool, overflow: Overflow = .scrolls) {
-    self.overflow = overflow
+  init(width: Int, height: Int? = nil, usesASCII: Bool, worth: Figure.Worth = .detail) {
+    self.worth = worth
     self.width = max(Self.widthMin, width)
     self.height = height
     glyphs = FigureGlyphs(usesASCII: usesASCII)
@@ -64,9 +56,9 @@ struct FigureRenderer {
     case .columns(let figures): lines = self.lines(inColumns: figures)
     case .circle(let ring): lines = self.lines(of: ring)
     case .cluster(let cluster): lines = self.lines(of: cluster)
-    case .grid: lines = []
+    case .grid(let grid): lines = self.lines(of: grid)
     }
-    return (smallerForm(of: figure, rowCount: lines.count) ?? lines).map { fitting($0) }
+    return (smallerForm(of: figure, rowCount: lines.count) ?? lines).map(fitting)
   }
 
   func fitting(_ line: StyledLine) -> StyledLine {
@@ -76,14 +68,14 @@ struct FigureRenderer {
   /// A renderer for a nested figure, narrower by `columns`.
   func narrowed(by columns: Int) -> FigureRenderer {
     FigureRenderer(
-      width: width - columns, height: height, usesASCII: glyphs.usesASCII, overflow: overflow)
+      width: width - columns, height: height, usesASCII: glyphs.usesASCII, worth: worth)
   }
 
   /// A renderer for a figure that shares its pane with `rows` other lines.
   func shortened(by rows: Int) -> FigureRenderer {
     FigureRenderer(
       width: width, height: height.map { $0 - rows }, usesASCII: glyphs.usesASCII,
-      overflow: overflow)
+      worth: worth)
   }
 
   /// Word-wraps text to the figure's width, preserving existing line breaks.

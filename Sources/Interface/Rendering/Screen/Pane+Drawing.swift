@@ -1,25 +1,28 @@
 import EngineAPI
 
 extension Pane {
-  /// The lines that the scrolling part keeps before the summary or the conclusion gets any.
-  private static let bodyLineCountMin = 4
+  /// The lines that the scrolling part keeps before the conclusion, and the summary, get any.
+  private static let bodyLineCountMin = (conclusion: 3, summary: 5)
 
-  /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
-  public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool) {
-    shrinkDrawings(to: area, isFocused: isFocused, usesASCII: canvas.usesASCII)
+  /// Draws the largest form that fits a box.
+  public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool, isZoomed: Bool = false)
+  {
+    usesASCII = canvas.usesASCII
+    layOut(in: area, isZoomed: isZoomed)
     guard let drawing else { return }
     let (sparklineArea, inner) = areas(in: area)
     let fits = drawing.lineCount <= inner.rows
-    let isPinned = !fits && drawing.conclusion.count * 3 <= inner.rows && inner.rows > 3
+    let free = inner.rows - drawing.conclusion.count
+    let isPinned = !fits && free >= min(drawing.body.count, Self.bodyLineCountMin.conclusion)
     let pinned = isPinned ? drawing.conclusion : []
-    let hasHeader =
-      fits || inner.rows - pinned.count - drawing.header.count >= Self.bodyLineCountMin
+    let bodyLineCountMin = max(Self.bodyLineCountMin.summary, 1 + (drawing.markedLines?.count ?? 0))
+    let hasHeader = fits || free - drawing.header.count >= min(9, bodyLineCountMin)
     let header = hasHeader ? drawing.header : []
     // A list has no end to scroll to while more rows follow, and a log must end with its records.
     var lines =
       isPinned || window != nil && !fits ? drawing.body : drawing.body + drawing.conclusion
     shown = (max(0, inner.rows - pinned.count - header.count), inner.top + header.count)
-    revealNewRows(of: drawing)
+    revealMarkedRows(of: drawing)
     top = max(0, min(top, lines.count - shown.count))
     let position = top
     // A pane with a single line shows a row rather than the headings.
@@ -34,7 +37,7 @@ extension Pane {
       isFocused: isFocused)
     drawSparklines(in: sparklineArea, on: &canvas)
     let visible = lines.dropFirst(top).prefix(shown.count)
-    for (offset, line) in (header + visible + pinned).enumerated() {
+    for (offset, line) in (header + visible + pinned).prefix(inner.rows).enumerated() {
       let cells = canvas.cells(of: line)
       canvas.put(cells, row: inner.top + offset, column: inner.left, countMax: inner.columns)
     }

@@ -41,6 +41,7 @@ extension Pane {
   /// Selects the next or previous row, or else the nearest visible one. Beyond the last one, it
   /// scrolls to the text that follows.
   public func moveSelection(by step: Int) {
+    followsChange = false
     if let selection, parts(ofLine: selection).indices.contains(selectedPart + step) {
       return selectedPart += step
     }
@@ -71,6 +72,7 @@ extension Pane {
 
   /// Scrolls by lines; a negative count scrolls up.
   public func scroll(by count: Int) {
+    followsChange = false
     top = max(0, min(top + count, (drawing?.lineCount ?? 0) - 1))
     if window != nil { top = min(top, max(0, (drawing?.body.count ?? 0) - shown.count)) }
   }

@@ -31,6 +31,8 @@ public final class Console {
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
   package internal(set) weak var screen: Screen?
   var watch = Watch()
+  /// The next lines that ``ColdStart`` offers.
+  var offeredLines: [String] = []
   let itemRecorders = ItemRecorders()
   let experiments = LastExperiments()
   let tools: TerminalTools
@@ -241,6 +243,7 @@ public final class Console {
     -> ExitStatus
   {
     notify(.failed(error.message))
+    screen?.transcript.runsClusterCommand = false
     sittingLog.lastError = error
     script.lastFailure = LineFailure(ofCommand: error, in: workbench.current.family)
     if let recorder = sittingLog.recorder, recorder.form == .lesson {
@@ -282,6 +285,14 @@ public final class Console {
     printer.redirection?.flush()
     recorder?.flush()
     if recorder?.isBroken == true { endRecording() }
+  }
+
+  /// The line that an empty prompt offers.
+  public var offeredLine: String? { offeredLines.first }
+
+  /// Called before a typed entry runs.
+  public func noteEntry(_ text: String) {
+    offeredLines = text.trimmed == offeredLine ? Array(offeredLines.dropFirst()) : []
   }
 
   var recorder: Recorder? { sittingLog.recorder }

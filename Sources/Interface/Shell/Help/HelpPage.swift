@@ -6,17 +6,28 @@ public struct HelpPage: ViewModel, CustomReflectable {
   /// The extra indent of the rest of a line that does not fit, such as a long example.
   private static let hangingColumns: Int = 4
 
-  let lines: [FigureText]
+  private(set) var lines: [FigureText] = []
   private var width: Int = HelpLayout.standardWidth
+  /// Nil if the lines were given.
+  private var blocks: [HelpBlock]?
 
   init(lines: [String]) { self.lines = lines.map { FigureText($0) } }
 
   /// Lays out a page for a window or a pane, or in the standard width if there is neither.
   public init(_ blocks: [HelpBlock], for presentation: Presentation?) {
-    let width: Int = presentation?.figureWidth ?? HelpLayout.standardWidth
-    self.width = width
-    lines = blocks.flatMap(HelpLayout(width: min(width, HelpLayout.widthMax)).lines)
+    self.blocks = blocks
+    self = fitting(columns: presentation?.figureWidth ?? HelpLayout.standardWidth)
   }
+
+  func fitting(columns: Int) -> HelpPage {
+    guard let blocks else { return self }
+    var page = self
+    page.width = columns
+    page.lines = blocks.flatMap(HelpLayout(width: min(columns, HelpLayout.widthMax)).lines)
+    return page
+  }
+
+  public static func == (a: HelpPage, b: HelpPage) -> Bool { a.lines == b.lines }
 
   public var customMirror: Mirror {
     Mirror(self, children: ["lines": lines.map(\.plain)], displayStyle: .struct)

@@ -14,8 +14,6 @@ package final class Narration {
     var families: [String]
     /// The panes that the last statements referred to instead of printing a view.
     var revealed: [Int] = []
-    /// A revealed pane that needs the room of the other one.
-    var enlarged: Int?
 
     func views(in workbench: Workbench) -> [Watch.View] {
       names.map { name in

@@ -33,6 +33,18 @@ struct DataBrowser {
     if part == .catalog { tree.filter = text } else { grid?.filter = text }
   }
 
+  /// The catalog's width beside the result and the prompt; nil if there is no room for it.
+  static func catalogColumns(in body: Area) -> Int? {
+    body.columns < 60 ? nil : min(40, max(22, body.columns / 4))
+  }
+
+  /// The grid's forms, with its border and its headings.
+  /// - Parameter isPreview: whether it needs only room for its rows.
+  func occupant(isPreview: Bool) -> any Occupant {
+    let whole = isPreview ? (grid?.table.rowCount ?? 0) + 3 : Form.unlimited
+    return FixedForms { _ in Form.ofList(point: isPreview ? 13 : 4, context: 13, whole: whole) }
+  }
+
   /// Nil for a part that is hidden.
   /// - Parameter focus: nil while the prompt or a pane has the focus.
   static func box(of part: Part, in screen: ScreenLayout, focus: Part?) -> Area? {

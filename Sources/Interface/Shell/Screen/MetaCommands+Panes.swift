@@ -112,6 +112,11 @@ private enum PaneCommand {
 
   static func panes(_ choice: Choice, _ context: CommandContext) throws(EngineError) {
     let console = try context.requireConsole()
+    let start = ColdStart(console)
+    if case .views(let words) = choice, let start {
+      // The explanation belongs on the screen, but a mistyped view must not open that.
+      try start.prepare(views: words) { console.screen?.open() }
+    }
     let family = try context.family()
     var sessions: (familyIndex: Int, names: [String])?
     switch choice {
@@ -135,6 +140,7 @@ private enum PaneCommand {
       console.watch = Watch(views: views, runDepth: console.script.runDepth)
       console.screen?.focus.lastPane = 0
       console.screen?.showPanes(beside: nil)
+      start?.offerFirstWrite()
       return
     }
     guard let screen = console.screen else {

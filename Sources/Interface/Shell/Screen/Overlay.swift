@@ -39,7 +39,7 @@ struct Overlay {
       title: "views", subject: family.name, body: .table(FigureTable(headings, rows: rows)),
       claim: nil)
     pane = Pane(.panel(panel), title: "")
-    pane.layOut(in: screen.frame.layout.body, usesASCII: screen.usesASCII)
+    pane.layOut(in: screen.frame.layout.body)
     pane.moveSelection(by: 1)
     keys = Self.keys(ofPicker: pane)
   }

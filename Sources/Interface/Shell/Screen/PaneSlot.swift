@@ -13,10 +13,13 @@ struct PaneSlot {
   var browser = ViewBrowser()
   /// Whether the pane shows the figure that `\view` prints, although the view can list items.
   var showsFigure = false
-  /// Whether the view combines several others, and so takes the room of all of them.
+  /// Whether the view combines several others.
   var isCombined = false
   /// Whether the mouse wheel has scrolled the pane away from its first row.
   var isScrolledByWheel = false
+
+  /// The view's name without its family.
+  var shortName: String? { view?.topic.split(separator: ".").last.map(String.init) }
 
   /// The position in the view's items.
   var items: ItemBrowser {

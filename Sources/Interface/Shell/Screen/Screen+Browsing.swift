@@ -33,7 +33,7 @@ extension Screen {
         of: source, request, pageCount: size.rows, visibleCount: pane.pageLines)
     else { return false }
     window.panel = slots[index].titled(window.panel)
-    pane.show(window, selecting: key)
+    pane.show(window, selecting: key, startsStep: request == .touched)
     return true
   }
 
@@ -54,18 +54,6 @@ extension Screen {
 
   func isNested(_ index: Int) -> Bool {
     index < slots.count && slots[index].items.isNested
-  }
-
-  /// If the last statement marked only default panes that are hidden, shows the first of them.
-  func revealMarkedPane() {
-    guard focusedPane == nil, console.watch.views.isEmpty else { return }
-    let marked = slots.indices.filter { index in
-      slots[index].pane.window?.rows.contains { $0.content.mark != nil } == true
-    }
-    let boxes = layOut().boxes
-    if let first = marked.first, marked.allSatisfy({ $0 < boxes.count && boxes[$0] == nil }) {
-      focus.lastPane = first
-    }
   }
 
   // Filters. A key press searches one slice of the rows, and the others follow while no key waits.

@@ -11,26 +11,14 @@ extension Screen {
     else {
       return false
     }
-    // A few rows fit under a combined view, which would lose its notes to the grid.
-    if grid.table.rowCount <= 3, slots.contains(where: \.isCombined) { return false }
-    let area: Area = textArea
+    let area: Area = usualTextArea(.panes)
     let rows: Int = scrollback.entryRowCount(columns: area.columns)
-    // In a short prompt, the statement and a table's top rule may scroll away.
-    let rowsMax: Int = area.rows + (area.rows >= 10 ? -1 : scrollback.tableColumns > 0 ? 1 : 0)
+    // Under the panes, a longer table would crowd them out.
+    let rowsMax: Int = area.columns < size.inner.columns ? area.rows - 1 : area.rows / 2
     // A table that fills its width has probably been shortened.
     return grid.table.rowCount > 0
       && (scrollback.tableColumns > min(area.columns, size.inner.columns - 1) || rows > rowsMax
         || grid.table.rowCount > rows)
-  }
-
-  /// Divides the panes' area between one pane and the result. There are few heights, so that the
-  /// border between them rarely moves.
-  func splitForResult(_ room: Area) -> (pane: Area, result: Area) {
-    let shortRows: Int = max(7, (data.grid?.table.rowCount ?? 0) + 3)
-    if shortRows <= 9, room.rows - shortRows >= 4 {
-      return room.split(rows: room.rows - shortRows)
-    }
-    return room.split(rows: room.rows < 20 ? 0 : room.rows * 2 / 5)
   }
 
   /// Replaces the printed result with one line while the grid shows it.

@@ -7,13 +7,15 @@ extension Screen {
   /// - Parameter prompt: nil while a statement runs.
   public func draw(_ prompt: PromptRows?) -> Canvas {
     var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.printer.presentation)
-    transcript.promptRowCount = max(1, prompt?.rows.count ?? 1)
+    let promptRowCount = max(1, prompt?.rows.count ?? 1)
+    if promptRowCount > transcript.promptRowCount { frame.isHeld = false }
+    transcript.promptRowCount = promptRowCount
     transcript.isTyping = prompt?.isEmpty == false
     frame.layout = layOut()
     scrollback.fold = resultFold
     canvas.clipboard = frame.clipboard.take()
     let lastRow = size.split(rows: size.rows - 1).1
-    guard frame.layout.panes != nil else {
+    guard frame.layout.allowsPanes else {
       remove(gridMode)
       drawTranscript(prompt, on: &canvas)
       playedScript?.drawCard(prompt, footer: scrollNote, of: self, on: &canvas)
@@ -23,7 +25,6 @@ extension Screen {
     }
     drawHeading(on: &canvas)
     if let overlay = focus.overlay?.pane {
-      overlay.layOut(in: frame.layout.body, usesASCII: usesASCII)
       overlay.draw(in: frame.layout.body, on: &canvas, isFocused: true)
     } else if gridMode != nil || frame.mode == .data {
       if frame.layout.catalog != nil || gridMode == nil { drawTranscript(prompt, on: &canvas) }
@@ -42,7 +43,8 @@ extension Screen {
       hidesTimeline
       ? TimelineBar()
       : TimelineBar(
-        playing.timeline, columns: size.columns, isPlayback: console.player.playback != nil)
+        playing.timeline, columns: size.columns, isPlayback: console.player.playback != nil,
+        countsSteps: playedScript == nil || console.player.playback != nil)
     canvas.write(frame.timelineBar.text, in: size.split(rows: size.rows - 2).1)
     canvas.write(keyLine, in: lastRow)
     return canvas
@@ -64,8 +66,7 @@ extension Screen {
       zip("123456789", panes.indices).map { key, index in
         let isShown =
           gridMode == nil && index < frame.layout.boxes.count && frame.layout.boxes[index] != nil
-        let topic = index < slots.count ? slots[index].view?.topic : nil
-        let name = topic?.split(separator: ".").last.map(String.init) ?? panes[index].panel.title
+        let name = (index < slots.count ? slots[index].shortName : nil) ?? panes[index].panel.title
         let label = namingAll || isShown ? "\(key) \(name)" : "\(key)"
         return (key, isShown ? FigureText("[\(label)]", .accent) : FigureText(" \(label) ", .dim))
       } + dataTabs + viewsTab
@@ -106,7 +107,8 @@ extension Screen {
     let panes = panes
     for (index, box) in frame.layout.boxes.enumerated() {
       guard let box else { continue }
-      panes[index].draw(in: box, on: &canvas, isFocused: focusedPane == index)
+      panes[index].draw(
+        in: box, on: &canvas, isFocused: focusedPane == index, isZoomed: zoomedPane == index)
     }
     if let box = frame.layout.result { data.grid?.draw(in: box, on: &canvas, as: .preview) }
   }

@@ -13,7 +13,7 @@ extension Screen {
   }
 
   /// The width of a lesson's text while there are panes.
-  package var lessonColumns: Int { layout(.lesson, need: nil).textArea.columns }
+  package var lessonColumns: Int { usualTextArea(.lesson).columns }
 
   /// A comparison prints its sides next to each other, so it needs the whole window, too.
   var showsOnlyText: Bool {
@@ -23,15 +23,6 @@ extension Screen {
     guard let named = narration?.panes, console.watch.views.isEmpty, transcript.sessions == nil
     else { return false }
     return named.names.isEmpty || split != nil
-  }
-
-  /// Panes above the text shrink for a question or an exercise that must be seen whole.
-  var lessonNeed: ScreenLayout.Need {
-    let columns = lessonColumns
-    let rows =
-      scrollback.entryRowCount(columns: columns) + transcript.promptRowCount
-      + Canvas.rowCount(ofColored: narration?.footer ?? [], columns: columns)
-    return ScreenLayout.Need(columns: columns, rows: rows)
   }
 
   /// Replaces the panes, including those that the learner has added.
@@ -55,17 +46,13 @@ extension Screen {
     defer { console.player.playback = playback }
     refresh()
     guard let index = slots.firstIndex(where: { $0.view?.name == view.name }) else { return false }
-    func fits() -> Bool {
-      guard let box = layOut().boxes.dropFirst(index).first ?? nil else { return false }
-      return slots[index].pane.layOut(in: box, usesASCII: usesASCII) <= box.rows
-    }
-    if !fits(), earlier.isEmpty {
-      narration?.panes?.enlarged = index
-      if !fits() { narration?.panes?.enlarged = nil }
-    }
-    guard fits() else { return false }
     narration?.panes?.revealed.append(index)
-    return true
+    let boxes = layOut().boxes
+    guard (earlier + [index]).contains(where: { $0 < boxes.count && boxes[$0] == nil }) else {
+      return true
+    }
+    narration?.panes?.revealed = earlier
+    return false
   }
 
   /// Plays the frames that the last statement printed, or else those of a pane or of the cluster.

@@ -26,7 +26,7 @@ extension Screen {
     if frame.layout.result?.contains(row: row, column: column) == true { return selectTab("R") }
     if frame.layout.catalog?.contains(row: row, column: column) == true { return selectTab("T") }
     if row == 0, let tab = frame.tab(atColumn: column) { return selectTab(tab) }
-    if row == size.rows - 2, frame.layout.panes != nil {
+    if row == size.rows - 2, frame.layout.allowsPanes {
       return frame.timelineBar.command(atColumn: column).map { .run($0, isSilent: false) }
         ?? .handled
     }

@@ -93,7 +93,7 @@ extension Watch {
     }
     let panes = views.map { Pane($0.figure(in: workbench), title: $0.topic) }
     let room = Area(rows: 24, columns: 100)
-    let heights = panes.map { $0.layOut(in: room, usesASCII: false) }
+    let heights = panes.map { $0.wholeRowCount(columns: room.columns) }
     var canvas = Canvas(
       rows: heights.reduce(0, +), columns: room.columns,
       like: Screen.picturePresentation(format: .box))

@@ -26,7 +26,6 @@ extension Screen {
     }
     fitPresentation()
     refreshResult()
-    // The sides' charts are fitted to the room that the verdict leaves.
     refreshVerdict()
     if !showsBusyFamily { refreshSlots() }
     // While one write is watched, a periodic sync must wait for the cluster's paused time.
@@ -92,18 +91,14 @@ extension Screen {
         continue
       }
       if old.map(\.name) == slots.map(\.name), isHiddenViewOfServer(view, index) { continue }
-      let figure =
-        loadFigure(inPane: index)
-        ?? view.figure(
-          in: slot.side?.workbench ?? console.workbench, isAwaited: narration?.panes != nil,
-          mayWait: isPicture)
+      if showLoad(inPane: index) { continue }
+      let workbench = slot.side?.workbench ?? console.workbench
+      if view.shared == nil { slots[index].browser.noteNoItems(in: view, of: workbench) }
+      let figure = view.figure(
+        in: workbench, isAwaited: narration?.panes != nil, mayWait: isPicture)
       show(slot.titled(figure), title: slot.side?.title ?? view.topic, in: slot)
     }
-    if followsClients {
-      console.itemRecorders.clearMarksAtNextReport()
-    } else if startsStep, frame.mode != .split, !leadsWithLoad {
-      revealMarkedPane()
-    }
+    if followsClients { console.itemRecorders.clearMarksAtNextReport() }
   }
 
   /// Whether the current family is on a real server, which has no steps to go back to.
@@ -117,9 +112,10 @@ extension Screen {
     guard isOpen, frame.mode != .split, console.player.playback == nil else { return }
     for (index, slot) in slots.enumerated() {
       guard let view = slot.view, workbench.servers.chosen(of: view.familyIndex) != nil,
-        view.shared == nil || view.shared == .load, !isHiddenViewOfServer(view, index)
+        view.shared == nil || view.shared == .load, !isHiddenViewOfServer(view, index),
+        !showLoad(inPane: index)
       else { continue }
-      let figure = loadFigure(inPane: index) ?? view.figure(in: workbench, mayWait: false)
+      let figure = view.figure(in: workbench, mayWait: false)
       slot.pane.update(figure, title: view.topic, startsStep: false)
     }
   }

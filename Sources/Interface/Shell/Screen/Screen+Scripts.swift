@@ -7,10 +7,15 @@ import Workbench
 /// Scripts, tours and demos, which open the screen by themselves.
 extension Screen {
   /// Shows the first line of a script, in place of any other script.
-  /// - Parameter path: the title; its extension selects the family, as for `\run`.
-  public func play(_ source: any InputSource, named path: String) throws(EngineError) {
+  /// - Parameters:
+  ///   - path: the title; its extension selects the family, as for `\run`.
+  ///   - subjects: for each caption, the views that get room first.
+  public func play(_ source: any InputSource, named path: String, subjects: [[String]] = [])
+    throws(EngineError)
+  {
     let script = ScriptMode(
-      try ScriptPlayer(source, named: path, in: console), hidesPanes: !showsPanes)
+      try ScriptPlayer(source, named: path, in: console), hidesPanes: !showsPanes,
+      subjects: subjects)
     console.player.unloadPlayback()
     open()
     remove(playedScript)
@@ -55,7 +60,9 @@ extension Screen {
 
   /// The room for the statement that is being typed.
   public var promptArea: Area {
-    playedScript == nil ? textArea : Area(rows: size.rows / 2, columns: size.inner.columns)
+    let area = playedScript == nil ? textArea : Area(rows: 0, columns: size.inner.columns)
+    // The transcript grows with the statement.
+    return Area(rows: max(area.rows, size.rows / 2), columns: area.columns)
   }
 
   var cardRowCount: Int {
@@ -86,6 +93,9 @@ extension Tour {
           hint: "Play it in a new `loupe`, or delete this family's data with \\reset.")
       }
     }
-    try screen.play(MemoryInput(script), named: name)
+    // The first caption is not about the setup's last answer.
+    console.printer.output.flush()
+    screen.scrollback.beginEntry()
+    try screen.play(MemoryInput(script), named: name, subjects: steps.map(\.subjects))
   }
 }

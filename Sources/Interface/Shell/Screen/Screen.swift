@@ -68,6 +68,7 @@ public final class Screen {
     console = other
     other.screen = self
     slots = []
+    frame.layout = ScreenLayout()
     transcript.sessions = nil
     narration?.panes = nil
     playing = ScreenPlayback()
@@ -150,25 +151,26 @@ public final class Screen {
     fitPresentation()
   }
 
-  /// The area available for results and the prompt.
+  /// The area that results and the prompt have in the last frame.
   public var textArea: Area {
-    isOpen ? layout(currentMode, need: transcriptNeed).textArea : size
+    guard isOpen else { return size }
+    return frame.layout.body == emptyLayout.body
+      ? frame.layout.textArea : usualTextArea(currentMode)
   }
 
-  /// Makes text as wide as the transcript usually is. Tables are laid out for the whole window,
-  /// where the maximized prompt shows them.
+  /// Sets the size for which output is printed. Tables are laid out for the whole window, where the
+  /// maximized prompt shows them. They, figures and help are wrapped again for their final box.
   package func fitPresentation() {
-    guard isOpen else { return }
     // Output stays in the transcript, so it keeps the last legible layout for a larger window.
-    guard size.columns >= Self.legibleColumnsMin else { return }
-    var area = layout(currentMode, need: focus.isPromptMaximized ? .everything : nil).textArea
-    guard currentMode == .panes || currentMode == .data else {
+    guard isOpen, size.columns >= Self.legibleColumnsMin else { return }
+    let (mode, whole) = (currentMode, emptyLayout.textArea)
+    var area = usualTextArea(mode)
+    guard mode == .panes || mode == .data else {
       fit(to: area)
       // With this limit, long values wrap instead of being truncated.
-      if currentMode == .lesson { console.printer.presentation.tableWidthMax = area.columns }
+      if mode == .lesson { console.printer.presentation.tableWidthMax = area.columns }
       return
     }
-    let whole = ScreenLayout(size, mode: .panes, need: .everything, cardRows: cardRowCount).textArea
     // Beside the panes, the notes under a shortened table wrap.
     area.rows = whole.rows - (area.columns < whole.columns ? 2 : 0)
     fit(to: area)
@@ -193,6 +195,7 @@ public final class Screen {
     // A picture's lines arrive hidden, with their own prompt.
     let shown =
       transcript.hidesTypedLine && !isPicture ? [console.prompt + PasswordText.placeholder] : lines
+    frame.isHeld = false
     transcript.begin(typed, shownAs: shown, in: console.workbench.current.label)
     let use = use(of: typed)
     transcript.runsClusterCommand = use == .clusterStep || use == .timeControl
@@ -213,7 +216,8 @@ public final class Screen {
   /// Clears the marks of the previous statement.
   package func beginStep(keepsPlayback: Bool = false) {
     narration?.panes?.revealed = []
-    narration?.panes?.enlarged = nil
+    focus.hasChosenPane = false
+    frame.isHeld = false
     startsStep = true
     console.itemRecorders.clearMarks()
     if !keepsPlayback { console.player.unloadPlayback() }
@@ -275,7 +279,8 @@ public final class Screen {
 
   /// Whether a pane shows the state of each node, and so what a fault or the clock has done.
   var showsNodeStates: Bool {
-    clusterPane != nil || slots.contains { $0.side == nil && $0.isCombined }
+    clusterPane != nil
+      || slots.contains { $0.side == nil && ($0.isCombined || $0.shortName == "ring") }
   }
 
   /// The players that the time keys control.
@@ -316,6 +321,7 @@ public final class Screen {
   public func tick() {
     if isSearching { continueSearch() }
     guard millisecondsToPlay == 0 else { return }
+    frame.isHeld = !startsStep || frame.isHeld
     for slot in slots { slot.items.noteChange() }
     let players = timedPlayers
     if players.playsLoad {

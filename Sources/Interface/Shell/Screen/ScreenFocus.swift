@@ -2,8 +2,10 @@ import Rendering
 
 /// The state of the keyboard that outlasts a mode.
 struct ScreenFocus {
-  /// The pane that Ctrl-O goes to, and that gets room first.
-  var lastPane = 0
+  /// The pane that Ctrl-O goes to.
+  var lastPane = 0 { didSet { hasChosenPane = true } }
+  /// Whether that pane was chosen since the last statement, and so gets room first.
+  var hasChosenPane = false
   var isPromptMaximized = false
   var overlay: Overlay?
   /// A message that replaces the key line until the next key press.

@@ -5,6 +5,8 @@ import Rendering
 struct ScreenFrame {
   var mode = ScreenLayout.Mode.panes
   var layout = ScreenLayout()
+  /// Set while time plays, so that no border moves.
+  var isHeld = false
   var heading: FigureText = ""
   /// The columns of each tab, with the key that selects it.
   var tabs: [(columns: Range<Int>, key: Character)] = []

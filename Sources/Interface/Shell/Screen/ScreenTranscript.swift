@@ -120,13 +120,17 @@ final class ScreenTranscript {
   }
 }
 
-/// A view whose figure has charts that are computed for a width.
+/// A view whose figure is computed for a width.
 protocol WidthDependent: ViewModel {
   func figure(columns: Int) -> Figure
 }
 
 extension LoadViewModel: WidthDependent {
   func figure(columns: Int) -> Figure { fitting(columns: columns - 2, rows: nil).figure() }
+}
+
+extension HelpPage: WidthDependent {
+  func figure(columns: Int) -> Figure { fitting(columns: columns).figure() }
 }
 
 extension ComparisonViewModel: WidthDependent {

@@ -90,6 +90,7 @@ public final class ScriptAnimation {
       pane.update(shot.view.figure(), title: "", startsStep: false)
       screen.playing.clock.text = "t=\(Ticks.clockText(shot.view.time))  \("▶ playing", .good)"
       motion.append(screen.draw(nil))
+      screen.frame.isHeld = true
     }
   }
 }

@@ -142,6 +142,7 @@ public final class ScriptPage {
       film.slot.pane.update(film.slot.titled(figure), title: "", startsStep: false)
     }
     screen.playing.clock.text = "t=\(Ticks.clockText(time))  \("▶ playing", .good)"
+    screen.frame.isHeld = true
     screen.scrollback.privateLinesNote = Screen.privateLinesNote
     defer { screen.scrollback.privateLinesNote = nil }
     return screen.draw(nil)

@@ -15,13 +15,14 @@ struct TimelineBar {
 
   init() {}
 
-  init(_ timeline: Timeline, columns: Int, isPlayback: Bool = false) {
+  /// - Parameter countsSteps: false while a script's card counts its lines.
+  init(_ timeline: Timeline, columns: Int, isPlayback: Bool = false, countsSteps: Bool = true) {
     let count = timeline.earlierCount + timeline.entries.count + timeline.laterCount
     let isEstimate = timeline.earlierCount > 0 || timeline.laterCount > 0
     let step = timeline.earlierCount + timeline.position
     let caption =
       count == 0 ? "no steps yet" : "step \(step) of \(isEstimate ? "about " : "")\(count)"
-    let room = columns - max(16, caption.count) - 5
+    let room = columns - (countsSteps ? max(16, caption.count) : 0) - 5
     let symbols = Self.labeledSymbols(of: timeline, room: room, isPlayback: isPlayback)
     let widths = symbols.map { TextWidth.columns(of: $0.plain) }
     let gap = max(1, min(4, (room - widths.reduce(0, +)) / (widths.count + 1)))
@@ -51,7 +52,7 @@ struct TimelineBar {
     let isCut = end < symbols.count || timeline.laterCount > 0
     text.append(
       String(repeating: "─", count: max(0, room + 2 - column)) + (isCut ? "…" : "┤"), .dim)
-    text.append(" " + caption)
+    if countsSteps { text.append(" " + caption) }
   }
 
   private static func labeledSymbols(of timeline: Timeline, room: Int, isPlayback: Bool)

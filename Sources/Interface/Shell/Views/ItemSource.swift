@@ -68,6 +68,13 @@ struct ViewBrowser {
   var browser = ItemBrowser()
   private var recorder: ItemRecorder?
 
+  mutating func noteNoItems(in view: Watch.View, of workbench: Workbench) {
+    let found = try? workbench.views.browsableEngine(
+      for: view.topic, arguments: view.arguments, family: view.familyIndex)
+    recorder = found?.0.itemRecorder
+    browser.noteEmptiness()
+  }
+
   mutating func window(
     of source: ItemSource, _ request: ItemBrowser.Request, pageCount: Int, visibleCount: Int
   ) throws(EngineError) -> ItemWindow {

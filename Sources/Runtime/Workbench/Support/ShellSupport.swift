@@ -27,6 +27,11 @@ package struct ShellSupport: Sendable {
   package var otherCode: @Sendable (String) -> String? = { _ in nil }
   /// A first statement for the greeting. It works in an empty database.
   package var example = ""
+  /// A line that gives empty panes something to show.
+  package var firstWrite = "\\sample shop"
+  /// The words of the `\topology` that `\panes` starts in an unused session, by the name of a view
+  /// that needs a cluster.
+  package var viewTopologies: [String: String] = [:]
   /// This family's equivalents of commands that users know from other shells.
   package var equivalents: [CommandIntent: CommandEquivalent] = [:]
   /// Glob patterns of the command lines that start a client for this kind of database.

@@ -9,6 +9,8 @@ package struct StartMenu {
   }
 
   package let entries: [Entry]
+  /// The lines that each reach a live picture by themselves.
+  package let shortcuts: [String]
 
   /// - Parameter families: the names of the families in this build.
   package init(families: [String]) {
@@ -18,6 +20,10 @@ package struct StartMenu {
     let file = Entry(
       title: "Open my own CSV, JSON or Excel file", command: "\\import",
       draftFamily: families.contains("sql") ? "sql" : families.first)
+    shortcuts =
+      ["\\panes wal"]
+      + (families.contains("cql")
+        ? ["\\panes memtable", "\\panes ring", "\\compare ONE vs QUORUM"] : [])
     entries = tours + [file, Entry(title: "Take the course", command: "\\learn")]
   }
 

@@ -10,6 +10,8 @@ package final class RangeMovement {
   package let future: Placement
   package internal(set) var streams: [RangeStream] = []
   package internal(set) var isFinished = false
+  /// The last statement before a join.
+  var precedingRun: StatementRun?
 
   init(of node: Int, isJoin: Bool, from past: Placement, to future: Placement) {
     (self.node, self.isJoin, self.past, self.future) = (node, isJoin, past, future)
@@ -37,6 +39,7 @@ extension RingCluster {
     let future = Placement(current.adding(location, tokenCount: settings.tokensPerNode))
     let member = try addMember(at: location, .joining)
     let movement = RangeMovement(of: member.id, isJoin: true, from: placement, to: future)
+    movement.precedingRun = lastRun
     self.movement = movement
     try save()
     begin(movement)

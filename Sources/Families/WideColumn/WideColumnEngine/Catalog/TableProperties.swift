@@ -33,6 +33,15 @@ struct TableProperties: Equatable, Sendable {
   /// Options of Cassandra 4.1 and 5.0. A table has them only if they were given.
   static let newerOptionNames = ["allow_auto_snapshot", "incremental_backups", "memtable"]
 
+  /// Loupe's own option, which lets a few writes fill a memtable.
+  static let memtableRowsName = "loupe_memtable_rows"
+  static let memtableRowCounts: ClosedRange<Int32> = 0...1000
+
+  /// The number of rows at which the memtable is flushed; nil if only its size decides.
+  var memtableRowCountMax: Int? {
+    self[Self.memtableRowsName].flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+  }
+
   private static let compactStorage = "compact storage"
 
   /// Whether the table was created `WITH COMPACT STORAGE`. DESCRIBE shows this and the columns

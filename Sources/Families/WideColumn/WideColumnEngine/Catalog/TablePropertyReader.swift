@@ -46,7 +46,7 @@ enum TablePropertyReader {
   private static func checkNames(_ properties: [Property]) throws(EngineError) {
     let known =
       TableProperties.defaults.map(\.key) + TableProperties.newerOptionNames + [
-        "comment", "default_time_to_live", "gc_grace_seconds",
+        "comment", "default_time_to_live", "gc_grace_seconds", TableProperties.memtableRowsName,
       ]
     for property in properties where !known.contains(property.name.text) {
       let name = property.name.text
@@ -66,6 +66,14 @@ enum TablePropertyReader {
     }
     for name in ["max_index_interval", "memtable_flush_period_in_ms", "min_index_interval"] {
       if let number = try values.integer(name) { properties[name] = "\(number)" }
+    }
+    if let count = try values.integer(TableProperties.memtableRowsName) {
+      let (name, counts) = (TableProperties.memtableRowsName, TableProperties.memtableRowCounts)
+      guard counts.contains(count) else {
+        throw .configuration(
+          "\(name) must be from 0, for no limit, to \(counts.upperBound) (got \(count))")
+      }
+      properties[name] = "\(count)"
     }
     for name in ["additional_write_policy", "speculative_retry"] {
       if let text = try values.text(name) {

@@ -107,8 +107,17 @@ extension StorageNode {
   }
 
   package func memtablePercent(of table: UInt32) -> Int {
+    if let rows = core.store.trees[table]?.memtableRows { return rows.count * 100 / rows.countMax }
     let (size, limit) = (tree(of: table)?.memtableSizeBytes ?? 0, CellStore.memtableSizeBytesMax)
     return min(100, (size * 100 + limit - 1) / limit)
+  }
+
+  /// - Parameter changes: the write whose rows are marked.
+  package func storedTable(_ table: UInt32, following changes: [Mutation.Change]) -> StoredTable {
+    guard let tree = core.store.trees[table] else { return StoredTable() }
+    return StoredRows(tree, following: changes).table(log: core.store.log) {
+      (try? find($0, in: table).isReplaced) == true
+    }
   }
 
   /// - Returns: the memtable or SSTable that has a change; or whether a newer one hides it.

@@ -56,32 +56,36 @@ struct CellKeyFormatter {
       .joined(separator: ",")
   }
 
+  func rangeText(_ deletion: RangeDelete, in partition: PartitionKey) -> String {
+    rangeText(KeyRange(deletion.start, deletion.end), in: partition)
+  }
+
   /// The first row after a range delete; nil if it reaches the end of the partition.
-  private func endText(_ deletion: RangeDelete, after prefixCount: Int) -> String? {
+  private func endText(_ deletion: KeyRange, after prefixCount: Int) -> String? {
     var offset = prefixCount + 1
-    guard deletion.end.count > offset else { return nil }
-    return table.readClustering(deletion.end, at: &offset).map(clusteringText)
+    guard deletion.upper.count > offset else { return nil }
+    return table.readClustering(deletion.upper, at: &offset).map(clusteringText)
   }
 
   /// Describes the rows of a partition that a range delete covers, in clustering order: `all rows`,
   /// `row 3`, `row 3 tags`, `rows from 3`, `rows before 3`.
-  func rangeText(_ deletion: RangeDelete, in partition: PartitionKey) -> String {
+  func rangeText(_ deletion: KeyRange, in partition: PartitionKey) -> String {
     let start = partition.prefix.count
-    guard deletion.start.count > start else { return "all rows" }
-    if deletion.start[start] == StorageKey.staticKind { return "static" }
+    guard deletion.lower.count > start else { return "all rows" }
+    if deletion.lower[start] == StorageKey.staticKind { return "static" }
     var offset = start + 1
-    guard let values = table.readClustering(deletion.start, at: &offset) else {
+    guard let values = table.readClustering(deletion.lower, at: &offset) else {
       return endText(deletion, after: start).map { "rows before \($0)" } ?? "some rows"
     }
     let row = clusteringText(values)
-    if deletion.end == StorageKey.successor(of: Array(deletion.start[..<offset])) {
+    if deletion.upper == StorageKey.successor(of: Array(deletion.lower[..<offset])) {
       return "row \(row)"
     }
-    guard offset + 2 <= deletion.start.count else {
+    guard offset + 2 <= deletion.lower.count else {
       return "rows from \(row)"
         + (endText(deletion, after: start).map { " and before \($0)" } ?? "")
     }
-    let id = UInt16(deletion.start[offset]) << 8 | UInt16(deletion.start[offset + 1])
+    let id = UInt16(deletion.lower[offset]) << 8 | UInt16(deletion.lower[offset + 1])
     return "row \(row) \(columnText(id, path: []))"
   }
 

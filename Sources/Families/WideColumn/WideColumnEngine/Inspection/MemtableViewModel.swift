@@ -19,9 +19,10 @@ struct MemtableViewModel: ViewModel {
   var unsyncedRecordCount: Int
   /// The end of the synced part of the commit log, which survives a power failure.
   var durableLSN: UInt64
-  /// The table that was used last, and the newest writes in its memtable, newest first.
+  /// The table that was used last, and the rows of its memtable that were written last, sorted by
+  /// token.
   var currentTable: String?
-  var newestWrites: [MemtableWrite]
+  var newestWrites: [StoredRow]
   /// Nil unless the view shows a table.
   var currentTarget: ViewTarget? { tables.first { $0.table == currentTable }?.target }
 
@@ -37,7 +38,7 @@ struct MemtableViewModel: ViewModel {
       let text = tables.isEmpty ? NoTableViewModel.advice : "The memtable is empty."
       parts.append(.notes([.init("", FigureText(text, .dim))]))
     } else {
-      parts.append(.table(MemtableWrite.table(of: newestWrites)))
+      parts.append(.table(Self.table(of: newestWrites)))
     }
     let others = tables.filter { $0.table != currentTable }
     parts.append(.bars(others.prefix(Self.tablesShownMax).map(bar)))
@@ -47,6 +48,28 @@ struct MemtableViewModel: ViewModel {
       Figure.Panel(
         title: "memtable", subject: "cql", facts: [counted(tables.count, "table")],
         body: .stack(parts), claim: claim, keys: currentTarget?.keys ?? []))
+  }
+
+  private static func table(of rows: [StoredRow]) -> FigureTable {
+    let headings: [FigureTable.Heading] = [
+      .init("row", meaning: "the partition key, then the clustering key"), .init("cells"),
+      .init(
+        "token", alignsRight: true, isOptional: true, meaning: "the hash that rows are sorted by"),
+      .init("timestamp µs", alignsRight: true, isOptional: true),
+    ]
+    return FigureTable(
+      headings,
+      rows: rows.map { row in
+        FigureTable.Row(
+          styled: [
+            FigureText(row.row), FigureText(row.text, row.isDeletion ? .bad : .plain),
+            FigureText("\(row.token)", .dim), FigureText("\(row.timestamp)", .dim),
+          ],
+          explanation: row.isDeletion
+            ? "A delete writes a tombstone, which hides older values until a compaction drops them."
+            : "A write adds cells without reading the old ones. The highest timestamp wins on read."
+        )
+      })
   }
 
   /// Reports unsynced writes if there are any, and otherwise the state of the fullest memtable.
@@ -86,8 +109,7 @@ extension StorageInspector {
     let tables = store.sortedTrees.map { tree in
       let inspector = inspect(tree)
       let writer = inspector.keyFormatter
-      let state = tree.tree.viewModel(
-        subject: "", memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: writer.keyText)
+      let state = tree.viewModel(subject: "", keyText: writer.keyText)
       var bounds = ""
       if let smallest = state.memtable.smallest, let largest = state.memtable.largest {
         bounds = "\(writer.text(of: smallest)) … \(writer.text(of: largest))"
@@ -100,7 +122,6 @@ extension StorageInspector {
       tables: tables, entryCount: tables.reduce(0) { $0 + $1.memtable.entryCount },
       unsyncedRecordCount: store.log.log.unsyncedRecordCount, durableLSN: store.log.log.durableLSN,
       currentTable: lastUsedTree?.table.qualifiedName,
-      newestWrites: lastUsedTree.map { MemtableWrite.newest(in: $0.tree, inspect($0).keyFormatter) }
-        ?? [])
+      newestWrites: lastUsedTree.map { StoredRows($0).newestInMemtable(countMax: 8) } ?? [])
   }
 }

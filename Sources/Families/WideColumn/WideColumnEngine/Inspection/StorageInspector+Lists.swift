@@ -40,8 +40,30 @@ extension StorageInspector {
       panel, collection: items.memtableCollection, headings: TableItems.entryHeadings, count: nil,
       scan: { start, isBackward, visit in
         let position = items.position(of: start, isBackward: isBackward)
-        tree.tree.scanMemtable(from: position, isBackward: isBackward) { visit(items.row(of: $0)) }
+        tree.tree.scanMemtable(from: position, isBackward: isBackward) { entry in
+          var row = items.row(of: entry)
+          if isOverwritten(entry, in: tree.tree) {
+            row.content.role = .dim
+            row.content.texts[2].append(" ✗ overwritten", .dim)
+            row.content.explanation =
+              "Loupe keeps an overwritten cell until the flush. Cassandra replaces it at once."
+          }
+          return visit(row)
+        }
       })
+  }
+
+  /// Whether one of the latest versions of a cell in the memtable has a higher timestamp.
+  private func isOverwritten(_ entry: MemtableEntryState, in tree: LSMTree) -> Bool {
+    guard case .value = entry.content else { return false }
+    var (isFound, count) = (false, 0)
+    tree.scanMemtable(from: EntryPosition(entry.key)) { other in
+      guard other.key == entry.key else { return false }
+      count += 1
+      isFound = other.change.timestamp > entry.change.timestamp
+      return !isFound && count < 16
+    }
+    return isFound
   }
 
   private func lsmList(of tree: TableTree) -> ItemList? {

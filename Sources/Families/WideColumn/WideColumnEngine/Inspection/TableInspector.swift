@@ -34,9 +34,8 @@ struct TableInspector {
 
   func lsmViewModel(lastRead: ReadTrace?) -> LSMTreeViewModel {
     let writer = keyFormatter
-    var viewModel = tree.tree.viewModel(
-      subject: "cql:\(tree.table.qualifiedName)", target: viewTarget(),
-      memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: writer.keyText)
+    var viewModel = tree.viewModel(
+      subject: "cql:\(tree.table.qualifiedName)", target: viewTarget(), keyText: writer.keyText)
     for bound in viewModel.keyTexts.keys {
       viewModel.boundLabels[bound] = writer.rowText(of: bound)
     }

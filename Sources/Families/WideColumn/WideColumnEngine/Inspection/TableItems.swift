@@ -51,10 +51,11 @@ struct TableItems {
     explanation += "drops them."
     switch entry.content {
     case .rangeDelete(let delete):
+      let kind = formatter.deleteText(delete).kind
       column = partition(of: entry.key).map { formatter.rangeText(delete, in: $0) } ?? "key range"
       // Without clustering columns, the row has no name.
       column = column.split(separator: " ").joined(separator: " ")
-      (value, timestamp) = ("✝ range tombstone", delete.timestamp)
+      (value, timestamp) = ("✝ " + kind, delete.timestamp)
       explanation += " Loupe splits range tombstones into fragments where they overlap."
     case .value(let cell):
       let (header, location) = (StoredCell.Header(cell), CellLocation(entry.key, table))

@@ -174,6 +174,8 @@ final class CellStore {
       try tree.apply(part, position: position)
       tree.metrics.noteWrite(part.changes)
     }
+    // The mutation stands even if this fails. The table's next write retries, and reports the error.
+    for part in mutation.parts { try? trees[part.table]?.flushIfRowsAreFull() }
   }
 
   /// Performs all the disk I/O that a write may need, other than appending to the log.

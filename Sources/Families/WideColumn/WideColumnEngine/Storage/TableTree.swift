@@ -13,6 +13,11 @@ final class TableTree {
   var metrics = TableMetrics()
   /// False with the compaction option `'enabled': 'false'`, when writes start no compaction.
   private(set) var compactsItself: Bool
+  /// Nil without the option `loupe_memtable_rows`.
+  private(set) var memtableRowCountMax: Int?
+  /// The last flush or compaction since the tree was opened.
+  private(set) var lastMerge: StoredTable.Merge?
+  private var isMemtableFull = false
 
   /// - Parameter names: the names of the tree's existing files.
   init(
@@ -20,6 +25,7 @@ final class TableTree {
   ) throws(StorageError) {
     self.table = table
     compactsItself = table.properties.isCompactionEnabled
+    memtableRowCountMax = table.properties.memtableRowCountMax
     files = PrefixDisk(environment.disk, prefix: Self.name(table.id), names: names)
     var options = LSMTreeOptions(name: Self.name(table.id))
     options.mergeRule = .cell
@@ -40,6 +46,12 @@ final class TableTree {
 
   private func note(_ change: LSMTreeChange, now: Int64) {
     reporter?.note(change, of: self)
+    if case .tables(let removed, let added) = change, let output = added.first?.number,
+      !removed.contains(where: { $0.number == output })
+    {
+      let wasFull = removed.isEmpty && exchange(&isMemtableFull, with: false)
+      lastMerge = .init(inputs: removed.map(\.number).sorted(), output: output, wasFull: wasFull)
+    }
     // A flush removes no SSTable, and a move to another level keeps its number.
     guard case .tables(let removed, let added) = change, let first = removed.first,
       !added.contains(where: { $0.number == first.number })
@@ -69,6 +81,7 @@ final class TableTree {
     tree.tombstoneGraceMilliseconds = Self.graceMilliseconds(changed)
     tree.bloomBitsPerKey = changed.properties.bloomBitsPerKey
     compactsItself = changed.properties.isCompactionEnabled
+    memtableRowCountMax = changed.properties.memtableRowCountMax
     table = changed
   }
 
@@ -94,13 +107,44 @@ final class TableTree {
   /// Performs pending flush and compaction work before a write, so that the write itself needs no
   /// I/O.
   func prepare(changeCount: Int) throws(StorageError) {
+    try flushIfRowsAreFull()
     if tree.memtableSizeBytes >= CellStore.memtableSizeBytesMax {
+      isMemtableFull = true
       // The previous memtable has normally been flushed by now, unless the changes were few and
       // large.
       if tree.isFlushing { try tree.flush() } else { try tree.startFlush() }
     }
     guard compactsItself || tree.isFlushing else { return }
     try tree.step(maxEntries: changeCount * CellStore.mergedEntriesPerChange)
+  }
+
+  /// The memtable's rows and their limit; nil without one.
+  var memtableRows: LSMTreeViewModel.RowLimit? {
+    guard let memtableRowCountMax else { return nil }
+    var (count, last) = (0, [UInt8]?.none)
+    tree.scanMemtable { entry in
+      guard let row = StoredRow.key(of: entry.key, in: table) else { return true }
+      if exchange(&last, with: row) != row { count += 1 }
+      return count < memtableRowCountMax
+    }
+    return .init(count: count, countMax: memtableRowCountMax)
+  }
+
+  func flushIfRowsAreFull() throws(StorageError) {
+    guard let rows = memtableRows, rows.count >= rows.countMax else { return }
+    isMemtableFull = true
+    try tree.flush()
+  }
+
+  /// The tree's view, with the limits at which this table's memtable is flushed.
+  func viewModel(subject: String, target: ViewTarget? = nil, keyText: @escaping KeyText)
+    -> LSMTreeViewModel
+  {
+    var view = tree.viewModel(
+      subject: subject, target: target, memtableSizeBytesMax: CellStore.memtableSizeBytesMax,
+      keyText: keyText)
+    view.memtable.rows = memtableRows
+    return view
   }
 
   func apply(_ part: Mutation.Part, position: UInt64) throws(StorageError) {

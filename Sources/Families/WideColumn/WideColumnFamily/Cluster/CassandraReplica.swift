@@ -127,6 +127,32 @@ extension CassandraReplica: LogStructuredReplica {
     }
     return location
   }
+
+  func storage(following update: PartitionData) -> NodeStorage {
+    let stored = node.storedTable(update.table, following: update.cells.suffix(16).map(\.change))
+    var storage = NodeStorage(
+      records: stored.records.map {
+        .init(lsn: $0.lsn, row: .init($0.row), isSynced: $0.isSynced, isReleased: $0.isReleased)
+      }, memtable: stored.memtable.map(NodeStorage.Row.init),
+      memtablePercent: node.memtablePercent(of: update.table),
+      sstables: stored.sstables.map {
+        .init(number: $0.number, cellCount: $0.cellCount, rows: $0.rows.map(NodeStorage.Row.init))
+      }, sstableCount: stored.sstableCount)
+    storage.memtableRowCount = stored.memtableRows?.count
+    storage.memtableRowCountMax = stored.memtableRows?.countMax
+    storage.lastMerge = stored.lastMerge.map {
+      .init(inputs: $0.inputs, output: $0.output, wasFull: $0.wasFull)
+    }
+    return storage
+  }
+}
+
+extension NodeStorage.Row {
+  fileprivate init(_ row: StoredRow) {
+    self.init(
+      key: row.row, cells: row.text, token: row.token, isOverwritten: row.isOverwritten,
+      hasWrite: row.hasWrite)
+  }
 }
 
 /// Collects the cells of one page.

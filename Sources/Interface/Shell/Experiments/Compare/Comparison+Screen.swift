@@ -3,9 +3,6 @@ import Rendering
 
 /// A comparison on the screen: a pane for each side, and the verdict.
 extension Comparison {
-  /// In a shorter window, the verdict pane has no room to repeat the settings.
-  private static let tallWindowRows = 28
-
   /// Esc leaves only while there is nothing to lose.
   var keys: [ModeKey] {
     let hint = ModeKey.hints { [self] in
@@ -17,18 +14,9 @@ extension Comparison {
   func splitScreen(at console: Console) -> SplitScreen? {
     SplitScreen(
       sides: zip(Conclusion.names(of: sides.map(\.setting)), sides).map { ($0, $1.console) }
-    ) { [self] rows in
+    ) { [self] in
       for side in sides { side.syncAfterTimeTravel() }
-      // The strips of a load are in the sides' own panes.
-      let model = viewModel
-      return (
-        model.figure(with: [], namesSides: rows >= Self.tallWindowRows || sides.count > 2),
-        model.figure(with: [], namesSides: sides.count > 2, showsWitness: false)
-      )
-    } loadPanel: { [self] side, room in
-      viewModel.strip(of: side, columns: room.columns, rows: room.rows).map {
-        .panel(Figure.Panel(title: "load", subject: "", body: $0, claim: nil))
-      }
+      return LiveVerdict(viewModel).figure
     }
   }
 

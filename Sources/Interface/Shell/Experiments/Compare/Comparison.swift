@@ -393,6 +393,11 @@ final class Comparison: RoutingMode, SittingReader {
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
     let (settings, width) = (viewModel.settings, printer.presentation.figureWidth)
+    let screen = console.screen
+    let mergesEvents =
+      screen?.isOpen == true && screen?.narration == nil && !step.failures.contains(true)
+      && screen?.transcript.runsClusterCommand == true
+    let body = body ?? (mergesEvents ? step.mergedEvents : nil)
     write(at: console) { [parts] columns in
       .stack(
         heading + [

@@ -158,10 +158,6 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   /// - Parameter all: the verdicts of all sides, which set the scale.
   /// - Parameter hasCluster: whether some side is a cluster.
   func notes(among all: [ComparisonVerdict], hasCluster: Bool, isNarrow: Bool) -> [FigureNote] {
-    // In a narrow column, only labels of equal length stay aligned.
-    func note(_ label: String, _ text: FigureText) -> FigureNote {
-      FigureNote(label + String(repeating: " ", count: max(0, 12 - label.count)), text)
-    }
     func isShown(_ guarantee: Guarantee) -> Bool {
       switch guarantee {
       case .durability:
@@ -172,11 +168,24 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       default: true
       }
     }
-    var notes = rows.filter { isShown($0.guarantee) }.map { row in
+    let judgments = rows.filter { isShown($0.guarantee) }.map { row in
       note(
         row.guarantee.row.label, row.guarantee == .durability ? "\(row.text)\(stepsText)" : row.text
       )
     }
+    return judgments + measurements(among: all, isNarrow: isNarrow)
+  }
+
+  /// In a narrow column, only labels of equal length stay aligned.
+  private func note(_ label: String, _ text: FigureText) -> FigureNote {
+    FigureNote(label + String(repeating: " ", count: max(0, 12 - label.count)), text)
+  }
+
+  /// The lines that count or measure, and judge nothing.
+  func measurements(among all: [ComparisonVerdict], isNarrow: Bool = false, isBrief: Bool = false)
+    -> [FigureNote]
+  {
+    var notes: [FigureNote] = []
     if hasTransactions {
       let aborted = FigureText("\(abortedCount) aborted", abortedCount > 0 ? .warning : .plain)
       notes.append(note("transactions", "\(committedCount) committed, \(aborted)"))
@@ -189,7 +198,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       let text = "\(succeededCount) of \(counted(count, "statement"))"
       notes.append(note("succeeded", FigureText(text, succeededCount < count ? .warning : .plain)))
     }
-    return notes + metrics.notes(among: all.map(\.metrics), isNarrow: isNarrow)
+    return notes + metrics.notes(among: all.map(\.metrics), isNarrow: isNarrow, isBrief: isBrief)
   }
 
   private var stepsText: FigureText {

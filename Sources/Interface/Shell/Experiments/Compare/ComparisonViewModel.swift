@@ -60,6 +60,26 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
       return notes.allSatisfy(\.isEmpty) ? .stack([]) : .columns(notes.map(Figure.notes))
     }
 
+    /// The events of a command. Those that all sides share are printed once, across the columns.
+    var mergedEvents: Figure {
+      var (rest, parts) = (results.map { $0[...] }, [Figure]())
+      func addColumns(upTo ends: [Int]) {
+        let own = zip(rest, ends).map { lines, end in
+          lines[..<end].map { FigureNote("≠", FigureText($0, .warning)) }
+        }
+        if own.contains(where: { !$0.isEmpty }) { parts.append(.columns(own.map(Figure.notes))) }
+      }
+      for line in results[0] {
+        let indexes = rest.compactMap { $0.firstIndex(of: line) }
+        guard indexes.count == rest.count else { continue }
+        addColumns(upTo: indexes)
+        parts.append(.notes([FigureNote(results.count == 2 ? "both" : "all", FigureText(line))]))
+        rest = zip(rest, indexes).map { $0[($1 + 1)...] }
+      }
+      addColumns(upTo: rest.map(\.endIndex))
+      return .stack(parts)
+    }
+
     /// The results one under the other if they no longer fit side by side.
     func figure(columns count: Int, _ settings: [String]) -> Figure {
       let widest = results.joined().map { TextWidth.columns(of: $0) }.max() ?? 0
@@ -155,24 +175,16 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   }
 
   /// A side's load over time, on the scale of all sides; nil without a load.
-  /// - Parameter rows: if these are too few, the rows that the summary repeats are left out first.
-  func strip(of side: Int, columns: Int, rows: Int = .max) -> Figure? {
+  private func strip(of side: Int, columns: Int) -> Figure? {
     let loads = verdicts.compactMap(\.metrics.load)
-    let strip = verdicts[side].metrics.load?.strip(
-      columns: columns, sharingScaleWith: loads)
+    let strip = verdicts[side].metrics.load?.strip(columns: columns, sharingScaleWith: loads)
     guard case .notes(var notes)? = strip else { return strip }
-    let minor = loads.contains { $0.failed > 0 } ? "waiting" : "errors"
-    // One row stays free for the faults.
-    for label in ["latency", minor, "lost", "time", "waiting", "errors", "stale"]
-    where notes.count(where: { !$0.label.isEmpty }) >= rows {
-      notes.removeAll { $0.label == label }
-    }
     // In a narrow column, only labels of equal length stay aligned.
     let labelColumns = notes.map(\.label.count).max() ?? 0
     for index in notes.indices {
       notes[index].label += String(repeating: " ", count: labelColumns - notes[index].label.count)
     }
-    return .notes(Array(notes.prefix(max(1, rows))))
+    return .notes(notes)
   }
 
   private var sideColumns: Int { (width + 2) / settings.count - 3 }
@@ -193,8 +205,9 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   func figure() -> Figure { figure(with: hasLoad ? strips : []) }
 
   /// - Parameter states: a view of each side's state, or none.
-  /// - Parameter namesSides: false if the panes above the verdicts name them.
-  func figure(with states: [Figure], namesSides: Bool = true, showsWitness: Bool = true) -> Figure {
+  func figure(with states: [Figure]) -> Figure { .panel(panel(with: states)) }
+
+  func panel(with states: [Figure]) -> Figure.Panel {
     var parts = steps.isEmpty ? [] : [header] + steps.flatMap { [$0.heading, $0.columns] }
     if steps.isEmpty, !settingNotices.isEmpty { parts.append(.notes(settingNotes)) }
     let isUnderStrips = hasLoad && !states.isEmpty
@@ -206,7 +219,7 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     let lines = isStacked ? notes.map { [Figure.notes($0)] } : Self.aligned(notes)
     let rows = verdicts.indices.map { side -> [Figure] in
       if isUnderStrips { return [name(of: side), chart(of: side), .text("")] + lines[side] }
-      return (namesSides ? [name(of: side)] : []) + lines[side]
+      return [name(of: side)] + lines[side]
     }
     // Side by side, each part begins on one line. Stacked, a verdict stays under its name.
     parts +=
@@ -214,13 +227,10 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
       ? [.columns(rows.map(Figure.stack))]
       : rows[0].indices.map { part in .columns(rows.map { $0[part] }) }
     if isUnderStrips { parts.append(.notes(loadNotes)) }
-    let omitsWitness = !showsWitness && verdicts.contains { !$0.violations.isEmpty }
-    if showsWitness { parts += verdicts.indices.flatMap(witnesses) }
-    return .panel(
-      Figure.Panel(
-        title: "compare", subject: settings.joined(separator: " vs "),
-        facts: omitsWitness ? ["\\compare shows the witness"] : [], body: .stack(parts),
-        claim: claim))
+    parts += verdicts.indices.flatMap(witnesses)
+    return Figure.Panel(
+      title: "compare", subject: settings.joined(separator: " vs "), body: .stack(parts),
+      claim: claim)
   }
 
   /// For each side, a figure for each label that some side has.
@@ -255,7 +265,7 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     }
   }
 
-  private var shortNames: [String] { Conclusion.names(of: settings) }
+  var shortNames: [String] { Conclusion.names(of: settings) }
 
   /// The charts' scale, each side's witness and last error, and what the loads did not test.
   private var loadNotes: [FigureNote] {

@@ -105,9 +105,26 @@ private struct CompareCommand {
   }
 
   private func open() throws(EngineError) -> Outcome? {
-    let comparison = try Comparison(settings, line: line, at: console)
+    let start = ColdStart(console)
+    if start != nil, SideSetting.otherFamily(having: settings, in: console.workbench) != nil {
+      // The explanation belongs on the screen.
+      console.screen?.offer()
+    }
+    start?.prepare(settings: settings)
+    let comparison: Comparison
+    do { comparison = try Comparison(settings, line: line, at: console) } catch {
+      var error = error
+      if let owner = SideSetting.otherFamily(having: settings, in: console.workbench) {
+        let name = console.workbench.families[owner].name
+        error.hint = "These are settings of \(name). Type `\(name)` to switch to it first."
+      }
+      throw error
+    }
     comparison.open(at: console)
     console.screen?.offer()
+    if comparison.sides.allSatisfy(\.isCluster) {
+      start?.offer(["\\load 50/s", "\\partition n1", "\\heal", "\\compare off"])
+    }
     if ![.json, .jsonl].contains(console.printer.presentation.format) {
       console.printer.renderer.render(comparison.viewModel.header, to: console.printer.target)
     }

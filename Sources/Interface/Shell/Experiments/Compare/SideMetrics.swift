@@ -58,7 +58,8 @@ struct SideMetrics: Equatable, Sendable {
 
   /// Availability and latency, on a scale that all sides share.
   /// - Parameter isNarrow: leaves out the bars.
-  func notes(among all: [SideMetrics], isNarrow: Bool) -> [FigureNote] {
+  /// - Parameter isBrief: keeps the availability to one short line.
+  func notes(among all: [SideMetrics], isNarrow: Bool, isBrief: Bool) -> [FigureNote] {
     guard let load else {
       let text = Self.text(
         of: latencyMilliseconds, among: all.compactMap(\.latencyMilliseconds), hasBar: true)
@@ -72,6 +73,8 @@ struct SideMetrics: Equatable, Sendable {
     let (percent, (state, role)) = (Self.percent(availability), state(of: load))
     if availability == nil {
       add("availability", FigureText("no results yet", .dim))
+    } else if isBrief {
+      add("availability", Self.bar(availability ?? 0, percent, role))
     } else if isNarrow {
       add("availability", FigureText(percent, role))
       add("", FigureText(state, role))

@@ -39,6 +39,22 @@ struct SideSetting {
     return settings
   }
 
+  /// The only family that knows all settings by name, if the current one knows none.
+  static func otherFamily(having texts: [String], in workbench: Workbench) -> Int? {
+    func isKnown(_ text: String, in index: Int) -> Bool {
+      // `quorum` is a topology, and `QUORUM` a consistency level.
+      !Topology.words.contains(text)
+        && statement(named: text, workbench.families[index].shellSupport) != nil
+    }
+    let named = texts.filter { $0 != "default" }
+    guard !named.isEmpty, !named.contains(where: { isKnown($0, in: workbench.current.familyIndex) })
+    else { return nil }
+    let owners = workbench.families.indices.filter { index in
+      named.allSatisfy { isKnown($0, in: index) }
+    }
+    return owners.count == 1 ? owners[0] : nil
+  }
+
   private init(_ text: String, in workbench: Workbench) throws(EngineError) {
     guard workbench.current.family != nil else { throw .noFamilies() }
     let first = text.trimmed.prefix { !$0.isWhitespace && $0 != ";" }
@@ -66,14 +82,20 @@ struct SideSetting {
 
   /// - Returns: false if the family has no setting of this name.
   private mutating func add(named text: String, _ support: ShellSupport) -> Bool {
-    let words = text.split { $0.isWhitespace || "=:{}'".contains($0) }
-    var name = words.joined(separator: " ").lowercased().filter { $0 != "\"" }
-    if support.namedSettings[name] == nil, words.count == 2 { name = words[0].lowercased() + " *" }
-    guard let pattern = support.namedSettings[name], let argument = words.last else { return false }
-    let statement = pattern.split(separator: "*").joined(separator: String(argument))
+    guard let (name, statement) = Self.statement(named: text, support) else { return false }
     statements.append(Statement(text: statement, isNamed: true))
     if let topology = support.impliedTopologies[name] { impliedTopologies.append(topology) }
     return true
+  }
+
+  private static func statement(named text: String, _ support: ShellSupport)
+    -> (name: String, statement: String)?
+  {
+    let words = text.split { $0.isWhitespace || "=:{}'".contains($0) }
+    var name = words.joined(separator: " ").lowercased().filter { $0 != "\"" }
+    if support.namedSettings[name] == nil, words.count == 2 { name = words[0].lowercased() + " *" }
+    guard let pattern = support.namedSettings[name], let argument = words.last else { return nil }
+    return (name, pattern.split(separator: "*").joined(separator: String(argument)))
   }
 
   private static func parts(of text: String) -> [String] {

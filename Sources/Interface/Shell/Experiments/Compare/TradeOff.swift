@@ -59,13 +59,13 @@ struct TradeOff {
     let avoided = all.flatMap(\.rows).filter { row in
       row.judgment.isViolated && verdict.judgment(of: row.guarantee)?.evidence != nil
     }
-    guard !avoided.isEmpty else {
-      // The logs show that much without a final read.
-      if verdict.hasSurvivedFaults, all.contains(where: { $0.metrics.load?.lost ?? 0 > 0 }) {
-        gains = ["lost no writes to faults"]
-      }
-      return
+    // The logs show that much without a final read.
+    if verdict.hasSurvivedFaults, verdict.judgment(of: .durability)?.evidence == nil,
+      all.contains(where: { $0.metrics.load?.lost ?? 0 > 0 })
+    {
+      return gains = ["lost no writes to faults"]
     }
+    guard !avoided.isEmpty else { return }
     if verdict.rows.allSatisfy({ $0.judgment.evidence != nil }) {
       return gains = ["had no anomaly"]
     }

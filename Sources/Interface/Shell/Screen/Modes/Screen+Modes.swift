@@ -64,7 +64,7 @@ extension Screen {
   @discardableResult
   func moveFocus(to index: Int?) -> KeyResponse {
     focus.isPromptMaximized = false
-    if let index, index >= 0, frame.layout.panes != nil {
+    if let index, index >= 0, frame.layout.allowsPanes {
       if let paneMode { paneMode.move(to: index) } else { push(PaneMode(index)) }
       focus.lastPane = index
     } else {

@@ -19,8 +19,10 @@ final class ScriptMode: ScreenMode {
   private var purpose: Purpose?
   /// While an entry runs, the prompt can only be asking a question, so the keys are its own.
   private var isRunning = false
+  private let subjectsByLine: [[String]]
 
-  init(_ player: ScriptPlayer, hidesPanes: Bool) {
+  init(_ player: ScriptPlayer, hidesPanes: Bool, subjects: [[String]]) {
+    subjectsByLine = subjects
     self.player = player
     self.hidesPanes = hidesPanes
   }
@@ -114,16 +116,8 @@ final class ScriptMode: ScreenMode {
     if prompt != nil, isFocused { canvas.cursor = cursor }
   }
 
-  /// The panes that the captions name, those of the next line first.
-  func namedPanes(among slots: [PaneSlot]) -> [Int] {
-    [player.position, max(0, player.position - 1)].reduce(into: []) { named, position in
-      let text = player.lines[position].caption.joined(separator: " ").lowercased().filter {
-        $0 != "-"
-      }
-      let words = text.split { !$0.isLetter }
-      named += slots.indices.filter {
-        !named.contains($0) && words.contains(slots[$0].pane.panel.title[...])
-      }
-    }
+  /// The views that the current caption is about.
+  var subjects: [String] {
+    player.position < subjectsByLine.count ? subjectsByLine[player.position] : []
   }
 }

@@ -1,27 +1,28 @@
 import EngineAPI
 
-/// The smaller forms of drawings, for a pane that is too short for them.
+/// The forms of drawings for the point and the context of a pane.
 extension FigureRenderer {
-  /// - Returns: nil if the figure fits, or may scroll.
+  /// A drawing of at most this many lines needs no smaller form.
+  private var drawingRowsMax: Int { worth == .point ? 4 : 9 }
+
+  /// - Returns: nil if the whole figure is drawn.
   func smallerForm(of figure: Figure, rowCount: Int) -> [StyledLine]? {
-    guard overflow != .scrolls, let height, rowCount > height else { return nil }
-    var forms: [[StyledLine]] = []
+    guard worth != .detail, rowCount > drawingRowsMax else { return nil }
+    let forms: [[StyledLine]]
     switch figure {
-    case .circle(let ring): return [unrolled(ring)]
+    case .circle(let ring) where worth == .point: forms = [[unrolled(ring)]]
     case .tree(let tree): forms = [3, 2, 1].map { lines(of: tree.folded(below: $0)) }
     case .layers(let tree): forms = [lines(ofLevels: tree)]
     case .lanes(let lanes):
       forms = [lines(of: lanes.filter { !$0.marks.isEmpty }.map(\.withoutNote))]
     default: return nil
     }
-    if let form = forms.first(where: { $0.count <= height }) { return form }
-    guard overflow == .neverScrolls else { return nil }
-    return [StyledLine("\(glyphs.dots) a drawing of \(rowCount) lines; Ctrl-O, z shows it", .dim)]
+    return forms.first { $0.count <= drawingRowsMax } ?? forms.last
   }
 
   /// A ring as a line. Its points keep their order, but are spread evenly, so that all are named.
   private func unrolled(_ ring: FigureRing) -> StyledLine {
-    let points = ring.points.sorted { $0.position < $1.position }
+    let points = ring.points.filter { !$0.isOptional }.sorted { $0.position < $1.position }
     let texts = points.map { "\($0.symbol)\(VisibleText.line($0.label))" }
     let free = width - 7 - texts.reduce(0) { $0 + TextWidth.columns(of: $1) }
     let gap = String(repeating: glyphs.rule, count: max(0, free / (points.count + 1)))
@@ -70,7 +71,7 @@ extension Figure {
   /// Whether the figure has parts side by side or along a time axis, which wrapping would garble.
   package var needsWidth: Bool {
     switch self {
-    case .columns, .lanes, .layers, .cluster: true
+    case .columns, .lanes, .layers, .cluster, .grid: true
     case .panel(let panel): panel.body.needsWidth
     case .stack(let parts), .beside(let parts): parts.contains(where: \.needsWidth)
     default: false
@@ -80,7 +81,7 @@ extension Figure {
   /// Whether a part of the figure would lose its meaning if it were cropped.
   var hasDrawing: Bool {
     switch self {
-    case .circle, .tree, .layers, .lanes: true
+    case .circle, .tree, .layers, .lanes, .grid: true
     case .panel(let panel): panel.body.hasDrawing
     case .stack(let parts), .beside(let parts), .columns(let parts):
       parts.contains(where: \.hasDrawing)
