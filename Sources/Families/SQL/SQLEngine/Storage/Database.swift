@@ -27,7 +27,10 @@ final class Database {
   /// Replication slots by name. While any exist, the WAL includes extra data for logical decoding
   /// (``TransactionLog/hasLogicalConsumers``).
   var slots: [String: ReplicationSlot] = [:] {
-    didSet { (log.hasLogicalConsumers, log.modelOrigin) = (!slots.isEmpty, nil) }
+    didSet {
+      log.hasLogicalConsumers = !slots.isEmpty
+      if !slots.isEmpty { (log.modelOrigin, log.anchors) = (nil, LSNAnchors()) }
+    }
   }
   /// Whether the database belongs to a primary or a standby.
   var isReplicated = false

@@ -12,7 +12,7 @@ struct IndexPageList {
 
   init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
     let (tree, text) = try engine.pages(of: definition)
-    reader = BTreePages(tree, text)
+    reader = BTreePages(tree, text, engine)
     versions = try VersionReader(engine, text.relation)
     model = try BTreeViewModel(engine, definition)
     var parents: [(node: BTreeIndex.Node, firstChild: Int)] = []
@@ -72,7 +72,7 @@ struct IndexPageList {
         node.isLeaf ? "leaf" : number == 1 ? "root" : "inner",
         keys.joined(separator: " … "),
         below.map { "\($0.count)/\(reader.tree.capacity.children)" }
-          ?? "\(node.count)/\(model.fanOut)",
+          ?? "\(reader.shown(node.entries).count)/\(model.fanOut)",
         below.map { "p\($0.lowerBound) … p\($0.upperBound - 1)" } ?? "",
       ], role: isOnPath ? .accent : .plain)
   }
@@ -80,18 +80,21 @@ struct IndexPageList {
   /// The children of an inner page, or the entries of a leaf.
   private func contents(_ number: Int) -> ItemList {
     let node = node(number)
+    let entries: [TreeKey] = node.isLeaf ? reader.shown(node.entries) : []
     let fact =
       node.isLeaf
-      ? counted(node.count, "entry", "entries") : counted(node.children.count, "child page")
+      ? counted(entries.count, "entry", "entries") : counted(node.children.count, "child page")
     let panel = Figure.Panel(
       title: "btree", subject: "sql:\(model.index) p\(number)", facts: [fact], body: .stack([]),
       claim: nil)
     guard node.isLeaf else { return list(of: children(of: number), panel, "") }
     let access = model.touch?.pages.last == number ? reader.tree.lastAccess : nil
-    let touched = access.flatMap { $0.kind == .removal ? nil : node.lowerBound($0.key) }
-    let rows = node.entries.enumerated().map { position, entry in
+    let touched = access.flatMap {
+      $0.kind == .removal ? nil : reader.accessPosition(among: entries)
+    }
+    let rows = entries.enumerated().map { position, entry in
       let (key, isDead) = (
-        Heap.key(ofVersion: entry.version), reader.isDead(entry.version, versions.engine)
+        Heap.key(ofVersion: entry.version), reader.isDead(entry.version)
       )
       let cells = [
         reader.text.text(ofVersion: entry.version) + (position == touched ? " ▸" : ""), key,

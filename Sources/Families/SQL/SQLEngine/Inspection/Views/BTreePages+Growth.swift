@@ -3,7 +3,7 @@ import SQLSyntax
 extension BTreePages {
   /// Reports how close the leaf on the path is to splitting. Without a path, it uses the last leaf
   /// shown.
-  func growth(among leaves: [BTreeViewModel.Page], _ engine: SQLEngine) -> BTreeViewModel.Growth {
+  func growth(among leaves: [BTreeViewModel.Page]) -> BTreeViewModel.Growth {
     let page = leaves.first(where: \.isOnPath) ?? leaves.last
     var growth = BTreeViewModel.Growth(
       leaf: page?.number ?? 1, usedCount: page?.usedCount ?? 0, pageCount: pageCount + 1)
@@ -24,7 +24,9 @@ extension BTreePages {
     }
     .count
     growth.pageCount += fullCount + (fullCount == ancestry.count - 1 ? 1 : 0)
-    if let leaf = ancestry.last { growth.fill = fillStatements(leaf, engine) }
+    guard let leaf = ancestry.last else { return growth }
+    growth.heapOnlyCount = leaf.count - growth.usedCount
+    growth.fill = fillStatements(leaf)
     return growth
   }
 
@@ -36,7 +38,7 @@ extension BTreePages {
 
   /// Builds statements that fill a leaf. Each update of a row inserts its key again, after the
   /// existing entries with that key.
-  private func fillStatements(_ leaf: BTreeIndex.Node, _ engine: SQLEngine) -> [String]? {
+  private func fillStatements(_ leaf: BTreeIndex.Node) -> [String]? {
     let relation = text.relation
     guard relation.kind == .table, relation.triggers.isEmpty,
       !Catalog.isTemporary(relation.schema),

@@ -1,5 +1,12 @@
 /// Extracts the pages of a B-tree index for display.
+///
+/// The engine's tree has an entry for every row version. Like PostgreSQL, views have only one for
+/// each HOT chain.
 struct BTreePages {
+  /// The entries of a larger tree are not examined one by one.
+  private static let countedEntryCountMax: Int = 1 << 15
+
+  let engine: SQLEngine
   let tree: BTreeIndex
   let text: IndexKeyText
   /// The child indexes from the root to the most recently accessed leaf, or to the first leaf if
@@ -10,7 +17,8 @@ struct BTreePages {
   let pageCount: Int
   let leafCount: Int
 
-  init(_ tree: BTreeIndex, _ text: IndexKeyText) {
+  init(_ tree: BTreeIndex, _ text: IndexKeyText, _ engine: SQLEngine) {
+    self.engine = engine
     self.tree = tree
     self.text = text
     path = tree.lastAccess.map { tree.path(to: $0.key) } ?? []
@@ -29,6 +37,37 @@ struct BTreePages {
     self.leafCount = leafCount
   }
 
+  private var layout: HeapLayout? { engine.database.heaps[text.relation.heap]?.layout }
+
+  /// Keeps one entry for each HOT chain.
+  func shown(_ entries: [TreeKey]) -> [TreeKey] {
+    guard let layout else { return entries }
+    var dead = DeadVersions(engine)
+    return entries.filter { !layout.sharesIndexEntry($0.version, &dead) }
+  }
+
+  /// Nil if there are too many entries to count, and some may belong to HOT chains.
+  var entryCount: Int? {
+    if tree.entryCount <= Self.countedEntryCountMax { return shown(tree.entries).count }
+    return layout?.hintedCount == 0 ? tree.entryCount : nil
+  }
+
+  /// Whether a HOT update has written a row version.
+  func isHeapOnly(_ version: Int) -> Bool { layout?.line(of: version)?.line.isHeapOnly == true }
+
+  /// Whether the last access was for a HOT update.
+  var isAfterHotUpdate: Bool {
+    tree.lastAccess.map { $0.kind == .insert && isHeapOnly($0.key.version) } ?? false
+  }
+
+  /// The position of the last access among the shown entries of its leaf.
+  func accessPosition(among entries: [TreeKey]) -> Int? {
+    guard let key = tree.lastAccess?.key else { return nil }
+    // After a rollback, the previous version represents the chain.
+    if isAfterHotUpdate, let position = entries.lastIndex(where: { $0 <= key }) { return position }
+    return BTreeIndex.lowerBound(entries, key)
+  }
+
   var root: BTreeViewModel.Page { page(tree.root, depth: 0, offset: 0, isOnPath: true) }
 
   /// - Parameter offset: the number of pages to its left on the same level.
@@ -39,7 +78,7 @@ struct BTreePages {
     let (keys, omittedKeyCount) = self.keys(of: node, around: followedKey)
     var page = BTreeViewModel.Page(
       number: levelStarts[depth] + offset + 1, keys: keys, omittedKeyCount: omittedKeyCount,
-      usedCount: node.isLeaf ? node.entries.count : node.children.count, isLeaf: node.isLeaf,
+      usedCount: node.isLeaf ? shown(node.entries).count : node.children.count, isLeaf: node.isLeaf,
       isOnPath: isOnPath && tree.lastAccess != nil, children: [], omittedBefore: 0, omittedAfter: 0)
     guard !node.isLeaf, isOnPath else {
       page.omittedAfter = node.children.count
@@ -84,10 +123,9 @@ struct BTreePages {
       }
       return (shown, start)
     }
-    let shown =
-      node.entries.count <= 3
-      ? node.entries : [node.entries[0], node.entries.last].compactMap { $0 }
-    return (shown.map { text.text(ofVersion: $0.version) }, 0)
+    let entries: [TreeKey] = shown(node.entries)
+    let ends: [TreeKey] = entries.count <= 3 ? entries : [entries[0], entries[entries.count - 1]]
+    return (ends.map { text.text(ofVersion: $0.version) }, 0)
   }
 
   static func first(of node: BTreeIndex.Node) -> TreeKey? {
@@ -97,31 +135,31 @@ struct BTreePages {
   }
 
   /// The leaf at the end of the path, or the first leaf.
-  func leaf(_ engine: SQLEngine) -> BTreeViewModel.Leaf {
+  var leaf: BTreeViewModel.Leaf {
     var (node, number) = (tree.root, 1)
     for depth in 0..<levelStarts.count - 1 {
       let step = depth < path.count ? path[depth] : 0
       number = levelStarts[depth + 1] + childrenBefore(depth: depth) + step + 1
       node = node.children[step]
     }
-    let entryIndex = tree.lastAccess.map { BTreeIndex.lowerBound(node.entries, $0.key) }
+    let all: [TreeKey] = shown(node.entries)
+    let entryIndex: Int? = accessPosition(among: all)
     let shownMax = BTreeViewModel.entriesShownMax
-    let start = max(0, min((entryIndex ?? 0) - shownMax / 2, node.entries.count - shownMax))
-    let end = min(node.entries.count, start + shownMax)
+    let start = max(0, min((entryIndex ?? 0) - shownMax / 2, all.count - shownMax))
+    let end = min(all.count, start + shownMax)
     let entries = (start..<end).map { position in
-      let index = node.entries[position].version
+      let index = all[position].version
       return BTreeViewModel.Leaf.Entry(
         key: text.entryText(ofVersion: index),
         isTouched: position == entryIndex && tree.lastAccess?.kind != .removal,
-        isDead: isDead(index, engine))
+        isDead: isDead(index))
     }
     return BTreeViewModel.Leaf(
-      number: number, entries: entries, omittedBefore: start, omittedAfter: node.entries.count - end
-    )
+      number: number, entries: entries, omittedBefore: start, omittedAfter: all.count - end)
   }
 
   /// Whether no snapshot can see an entry's row version.
-  func isDead(_ index: Int, _ engine: SQLEngine) -> Bool {
+  func isDead(_ index: Int) -> Bool {
     guard let heap = engine.database.heaps[text.relation.heap], index < heap.versionCount
     else { return true }
     return heap.version(index).isRemoved || engine.isRemovable(heap.version(index))
@@ -147,7 +185,8 @@ struct BTreePages {
     }
     let version = last.kind == .search ? key?.version : last.key.version
     return BTreeViewModel.Touch(
-      kind: last.kind.rawValue, key: version.map { text.text(ofVersion: $0) }, pages: numbers,
+      kind: isAfterHotUpdate ? BTreeViewModel.Touch.hotUpdate : last.kind.rawValue,
+      key: version.map { text.text(ofVersion: $0) }, pages: numbers,
       splitCount: last.splitCount)
   }
 }

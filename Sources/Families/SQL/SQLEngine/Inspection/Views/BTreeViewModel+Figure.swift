@@ -16,6 +16,11 @@ extension BTreeViewModel {
     var notes = entryCount == 0 ? [] : [FigureNote("p\(leaf.number)", leafText)]
     if let layout { notes.insert(FigureNote("keys", FigureText(layout)), at: 0) }
     if let touch { notes.append(FigureNote("last", FigureText(Self.description(touch, columns)))) }
+    if let count = modeledPageCount, pageCount > 1 || count > 2 {
+      let words: String =
+        "Loupe's own pages; pg_relation_size has \(counted(count, "page")) of 8 kB"
+      notes.append(FigureNote("size", FigureText(words, .dim)))
+    }
     return notes
   }
 
@@ -133,6 +138,9 @@ extension BTreeViewModel {
         default: "\(touch.splitCount) pages were split"
         }
       return "INSERT \(key ?? ""): \(way), \(splits)"
+    case Touch.hotUpdate:
+      return "HOT update of \(key ?? "a row"): no new entry"
+        + (touch.splitCount > 0 ? ", but it split Loupe's own page" : "")
     case BTreeIndex.LastAccess.Kind.removal.rawValue: return "removal, \(way)"
     default:
       return "search, \(way), " + (key.map { "to \($0)" } ?? "beyond the last key")
@@ -142,12 +150,15 @@ extension BTreeViewModel {
   var claim: Claim? {
     let reads = "looking up any key takes \(counted(height, "page read"))"
     guard fanOut > 0 else { return nil }
-    let free = fanOut - growth.usedCount
-    let next =
+    let free = fanOut - growth.usedCount - growth.heapOnlyCount
+    var next =
       free == 0
       ? "; p\(growth.leaf) is full, so the next insert into it will split it"
       : "; p\(growth.leaf) has room for \(counted(free, "more entry", "more entries")) before "
         + "it splits"
+    if growth.heapOnlyCount > 0 {
+      next += " (only Loupe uses \(counted(growth.heapOnlyCount, "slot")) for HOT updates)"
+    }
     guard let fill = growth.fill, let last = fill.last else {
       return Claim(
         reads + next, .rule(source: "PostgreSQL 15, src/backend/access/nbtree/README"))

@@ -30,6 +30,8 @@ struct BTreeViewModel: ViewModel {
 
   /// The last search, insertion or removal.
   struct Touch: Equatable, Sendable {
+    static let hotUpdate: String = "hotUpdate"
+
     var kind: String
     /// The affected key, or for a search the first key at or after its start. Nil past the last
     /// key.
@@ -47,7 +49,9 @@ struct BTreeViewModel: ViewModel {
   var isUnique: Bool
   var height: Int
   var pageCount: Int
-  /// This and ``fill`` are nil on a real server, unless the index has one page.
+  /// The number of pages in `pg_relation_size`, with the metapage; nil if it is not known.
+  var modeledPageCount: Int?
+  /// This and ``fill`` are nil if too many pages would have to be read.
   var entryCount: Int?
   /// The fraction of leaf capacity in use, in `0 ... 1`.
   var fill: Double?
@@ -80,6 +84,8 @@ struct BTreeViewModel: ViewModel {
   struct Growth: Equatable, Sendable {
     var leaf: Int
     var usedCount: Int
+    /// The further slots that Loupe's own tree uses for the versions of HOT chains.
+    var heapOnlyCount: Int = 0
     /// The index's page count after the split.
     var pageCount: Int
     /// Statements that update one row until its new index entries split the leaf. Nil if they would
@@ -89,7 +95,7 @@ struct BTreeViewModel: ViewModel {
 
   init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
     let (tree, text) = try engine.pages(of: definition)
-    let reader = BTreePages(tree, text)
+    let reader = BTreePages(tree, text, engine)
     index = definition.name
     table = text.relation.name
     columns = text.columns
@@ -97,13 +103,18 @@ struct BTreeViewModel: ViewModel {
     isUnique = definition.isUnique
     height = tree.height
     pageCount = reader.pageCount
-    entryCount = tree.entryCount
+    // A standby's model catches up only when a function reads it.
+    modeledPageCount = tree.pages.flatMap {
+      $0.isStale && engine.isStandby ? nil : $0.structure.pageCount
+    }
+    let count: Int? = reader.entryCount
+    entryCount = count
     fanOut = tree.capacity.entries
-    fill = Double(tree.entryCount) / Double(max(reader.leafCount, 1) * fanOut)
+    fill = count.map { Double($0) / Double(max(reader.leafCount, 1) * tree.capacity.entries) }
     root = reader.root
     touch = reader.touch
-    growth = reader.growth(among: root.leaves, engine)
-    leaf = reader.leaf(engine)
+    growth = reader.growth(among: root.leaves)
+    leaf = reader.leaf
     typedTable = ProofTable(text.relation, engine).typedName
     typedColumn = definition.keys.first?.attribute.map {
       Deparser.quoted(text.relation.columns[$0].name)

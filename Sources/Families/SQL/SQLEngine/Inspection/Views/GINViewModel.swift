@@ -31,7 +31,13 @@ struct GINViewModel: ViewModel {
 
   init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
     let reader = try LossyIndexReader<InvertedIndex>(engine, definition, method: "gin")
-    let lists = reader.index.postingLists
+    var lists = reader.index.postingLists
+    let layout: HeapLayout = reader.heap.layout
+    var dead = DeadVersions(engine)
+    // As in PostgreSQL, a HOT chain has one posting.
+    for number in lists.indices where layout.hintedCount > 0 {
+      lists[number].versions.removeAll { layout.sharesIndexEntry($0, &dead) }
+    }
     let searched = Set(reader.index.lastSearch?.lists ?? [])
     let used = lists.indices.filter { !lists[$0].versions.isEmpty }
     func rank(_ number: Int) -> (Int, Int, Int) {
@@ -50,7 +56,9 @@ struct GINViewModel: ViewModel {
       return Entry(
         column: reader.columns[list.keyPosition], key: Self.key(ofList: number, list, reader),
         rowCount: list.versions.count,
-        rows: reader.tupleIDs(of: Array(list.versions.prefix(Self.rowsShownMax))),
+        rows: list.versions.prefix(Self.rowsShownMax).map {
+          TupleID.text(of: layout.indexedLocation(of: $0))
+        },
         isSearched: searched.contains(number))
     }
   }

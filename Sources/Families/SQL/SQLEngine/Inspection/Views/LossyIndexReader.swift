@@ -34,12 +34,6 @@ struct LossyIndexReader<Index: LossyIndex> {
     try? keys.key(of: heap.row(version), session.plainContext())
   }
 
-  func tupleIDs(of versions: [Int]) -> [String] {
-    let output = TableScan.Output(id: 0, attribute: TableScan.System.ctid)
-    let batch = HeapReader(heap, [output], relation.id, oid: relation.id).batch(of: versions)
-    return versions.indices.map { text(batch.columns[0][$0], SQLType(.tid)) }
-  }
-
   /// A value that is not NULL, truncated for display.
   func text(_ value: SQLValue, _ type: SQLType) -> String {
     var evaluation = session.evaluation

@@ -44,7 +44,7 @@ extension SQLEngine {
       Topic("sql.waits", "which session blocks which (the wait-for graph), and the last deadlock"),
       Topic("sql.transactions", "open transactions: isolation level, snapshot, reads and writes"),
       Topic("sql.wal", "the write-ahead log: its records, and which are durable", pane: 3),
-      Topic("sql.recovery", "the WAL records that the last recovery replayed and rolled back"),
+      Topic("sql.recovery", "the WAL records that the last recovery replayed"),
     ]
   }
 

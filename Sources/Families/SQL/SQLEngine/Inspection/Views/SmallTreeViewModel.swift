@@ -42,7 +42,7 @@ struct SmallTreeViewModel: ViewModel {
     guard let small = tree.small, tree.entryCount <= SmallPages.drawnEntryCountMax else {
       return nil
     }
-    let reader = Reader(pages: BTreePages(tree, text), engine: engine, small: small)
+    let reader = Reader(pages: BTreePages(tree, text, engine), small: small)
     (view, index, table) = (showsSplit ? "split" : "btree", definition.name, text.relation.name)
     (entryCount, height, fanOut) = (tree.entryCount, tree.height, small.keyCountMax)
     root = reader.page(SmallPages.Picture(tree.root, marking: []), marksDead: true)
@@ -58,7 +58,13 @@ struct SmallTreeViewModel: ViewModel {
             of: step, growsTree: Self.height(step.tree) > Self.height(before)),
           root: reader.page(step.tree, marksDead: !showsSplit))
       }
-      difference = Self.difference(in: change.map(\.kind))
+      let isHot: Bool =
+        change.first.map { $0.kind == .insertion && reader.pages.isHeapOnly($0.key.version) }
+        ?? false
+      difference =
+        isHot
+        ? "adds no entry for this HOT update, which changed no indexed column"
+        : Self.difference(in: change.map(\.kind))
     }
     if let last = steps.last { root = last.root }
   }
@@ -136,7 +142,6 @@ extension SmallTreeViewModel {
   /// Turns the tree's keys and steps into text.
   private struct Reader {
     let pages: BTreePages
-    let engine: SQLEngine
     let small: SmallPages
 
     private func name(_ key: TreeKey) -> String { pages.text.text(of: key) ?? "·" }
@@ -145,7 +150,7 @@ extension SmallTreeViewModel {
       let entries = picture.children.isEmpty && marksDead ? picture.keys : []
       return Page(
         keys: picture.keys.map(name),
-        deadPositions: entries.indices.filter { pages.isDead(entries[$0].version, engine) },
+        deadPositions: entries.indices.filter { pages.isDead(entries[$0].version) },
         isMarked: picture.isMarked,
         children: picture.children.map { page($0, marksDead: marksDead) })
     }

@@ -29,10 +29,14 @@ struct SplitViewModel: ViewModel {
   var key: String?
   /// The pages that were split, from the leaf upward.
   var levels: [Level]
+  /// Whether a HOT update caused the split, which happens only in Loupe's own tree.
+  var isHotUpdate: Bool
 
   init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
     let (tree, text) = try engine.pages(of: definition)
     index = definition.name
+    isHotUpdate =
+      tree.lastSplit.map { BTreePages(tree, text, engine).isHeapOnly($0.version) } ?? false
     key = tree.lastSplit.map {
       text.columns.joined(separator: ",") + " = " + text.text(ofVersion: $0.version)
     }
@@ -60,7 +64,11 @@ struct SplitViewModel: ViewModel {
           "No page of \(index) has split since the index was built or loaded. A leaf splits when "
             + "an insert finds all of its \(fanOut) slots in use."), claim: nil)
     }
-    let notes = steps.enumerated().map { FigureNote("\($0 + 1).", FigureText($1.caption)) }
+    var notes = steps.enumerated().map { FigureNote("\($0 + 1).", FigureText($1.caption)) }
+    if isHotUpdate {
+      let words: String = "This was a HOT update, so PostgreSQL would add no entry and not split."
+      notes.append(FigureNote("", FigureText(words, .dim)))
+    }
     return panel(.stack([tree(top, isLinked: true), .notes(notes)]), claim: claim)
   }
 

@@ -34,6 +34,10 @@ struct WALViewModel: ViewModel {
   var lostCommitCount: Int?
   var checkpointFile: String?
   var failure: String?
+  /// Whether LSNs advance with the WAL that PostgreSQL would write (``WALPositions``).
+  var isModeled = false
+  /// The unlogged tables that have rows.
+  var unloggedTables: [String] = []
 
   func figure() -> Figure {
     .log(
@@ -49,8 +53,12 @@ struct WALViewModel: ViewModel {
       records: records.map { record in
         let cells = Self.cells(record.text, durability: record.promise)
         return ([Self.text(record.lsn), "\(record.sizeBytes)"] + cells, record.isDurable)
-      }, olderRecordCount: olderRecordCount ?? 0, claim: claim)
+      }, olderRecordCount: olderRecordCount ?? 0, notes: isModeled ? [Self.modelNote] : [],
+      claim: claim)
   }
+
+  private static let modelNote: String =
+    "Since a query read the WAL position, lengths are those of PostgreSQL's WAL."
 
   static let recordColumns: [FigureTable.Heading] = [
     .init("txn", alignsRight: true, meaning: "the transaction that wrote the record"),
@@ -89,12 +97,20 @@ struct WALViewModel: ViewModel {
       let names = openTransactions.map { "T\($0)" }.joined(separator: ", ")
       parts.append("roll back \(names)")
     }
+    if unloggedTables.count > 1 {
+      parts.append("empty \(unloggedTables.count) unlogged tables")
+    } else if let name = unloggedTables.first {
+      parts.append("empty the unlogged table \(name)")
+    }
     if parts.isEmpty { parts = ["lose nothing"] }
+    // Modeled LSNs can skip ahead in a restart, and emptying a table is logged.
+    let end: [Experiment.Step] =
+      isModeled || !unloggedTables.isEmpty
+      ? [] : [.inspect("endLSN", of: "sql.wal", due: durableLSN)]
     return Claim(
       "a power failure now would " + parts.joined(separator: " and "),
-      afterPowerCut: [
-        .inspect("endLSN", of: "sql.wal", due: durableLSN),
-        .inspect("committedCount", of: "sql.recovery", due: commitCount - lostCommitCount),
+      afterPowerCut: end + [
+        .inspect("committedCount", of: "sql.recovery", due: commitCount - lostCommitCount)
       ])
   }
 
@@ -109,23 +125,40 @@ extension WALViewModel {
     guard let log = database.log.log else { return nil }
     let session = SQLSession(name: "wal", number: 0, engine: engine)
     segmentFile = log.fileName
-    segmentSizeBytes = log.segmentSizeBytes
-    endLSN = log.endLSN
-    durableLSN = log.durableLSN
+    let positions: WALPositions = database.walPositions
+    endLSN = positions.lsn(at: log.endLSN)
+    durableLSN = min(endLSN, positions.lsn(at: log.durableLSN))
+    segmentSizeBytes = Int(endLSN - min(durableLSN, positions.lsn(at: log.segmentBase)))
+    isModeled = positions.isModeled
     bufferedSizeBytes = log.bufferedSizeBytes
     durabilities = Durability.allCases.filter { level in
       engine.sessions.contains { $0.settings.durability == level }
     }
     if durabilities.isEmpty { durabilities = [session.settings.durability] }
-    records = log.newestPayloads(recordCountMax).compactMap { written, payload in
-      guard let record = try? LogRecord(payload) else { return nil }
-      return Record(
-        lsn: written.lsn, sizeBytes: written.sizeBytes,
-        text: LogRecordSummary(record, database, session),
-        promise: database.log.recentCommits.first { $0.lsn == written.lsn }?.durability,
-        isDurable: written.lsn < log.durableLSN)
+    let newest: [(record: RecordRing.Entry, payload: [UInt8])] =
+      log.newestPayloads(2 * recordCountMax)
+    var (shown, unloggedCount): ([Record], Int) = ([], 0)
+    for (written, payload) in newest.reversed() where shown.count < recordCountMax {
+      guard let record = try? LogRecord(payload), !record.isShift else { continue }
+      guard !record.isHidden(in: database) else {
+        unloggedCount += 1
+        continue
+      }
+      shown.append(
+        Record(
+          lsn: positions.lsn(at: written.lsn),
+          sizeBytes: positions.sizeBytes(
+            ofRecordAt: written.lsn, storedSizeBytes: written.sizeBytes),
+          text: LogRecordSummary(record, database, session),
+          promise: database.log.recentCommits.first { $0.lsn == written.lsn }?.durability,
+          isDurable: written.lsn < log.durableLSN))
     }
-    olderRecordCount = log.segmentRecordCount - records.count
+    records = shown.reversed()
+    olderRecordCount = max(
+      0, log.segmentRecordCount - database.log.shiftRecordCount - unloggedCount - shown.count)
+    unloggedTables = database.catalog.userRelations.filter {
+      $0.isUnlogged && $0.kind == .table && database.heaps[$0.heap]?.liveCount ?? 0 > 0
+    }.map(\.name)
     let prepared = engine.prepared.compactMap(\.holder.transaction?.id)
     openTransactions = database.log.writing.subtracting(prepared).sorted()
     commitCount = database.log.commitCount

@@ -30,8 +30,6 @@ struct LogRecordSummary: Equatable, Sendable {
       target = Self.name(images)
       let sizes = [images.before, images.after].map { $0.map { "\($0.count) B" } ?? "—" }
       change = sizes.joined(separator: " → ")
-    case .sequence(WALPositions.shiftID, let state):
-      (operation, target, change) = ("OFFSET", "pg_current_wal_lsn", "→ \(state.last) B ahead")
     case .sequence(let id, let state):
       operation = "SEQUENCE"
       target = database.catalog.relations.first { $0.heap == id }?.name ?? "a dropped sequence"
@@ -45,9 +43,7 @@ struct LogRecordSummary: Equatable, Sendable {
       operation = "ABORT"
       let isWhole = end.parts.contains { $0.contains(end.transaction) }
       change = isWhole ? "" : "subtransaction"
-    case .counters(let counters):
-      operation = "COUNTERS"
-      change = "next object \(counters.nextObject)"
+    case .counters: (operation, change) = ("COUNTERS", "(only in Loupe)")
     case .rewrite(let heap, let index, _, _):
       operation = "REWRITE"
       target = TableText(heap, database, session).name
@@ -223,6 +219,20 @@ struct TableText {
     let text = fullText(value, attribute: attribute)
     let isLong = text.count > LogRecordSummary.valueLengthMax
     return isLong ? text.prefix(LogRecordSummary.valueLengthMax - 1) + "…" : text
+  }
+}
+
+extension LogRecord {
+  /// Whether the record only stores the shift of LSNs (``WALPositions``).
+  var isShift: Bool {
+    if case .sequence(WALPositions.shiftID, _) = self { true } else { false }
+  }
+
+  /// Whether views leave the record out. Loupe logs the rows of unlogged tables for `\undo`, but a
+  /// crash discards them.
+  func isHidden(in database: Database) -> Bool {
+    guard case .change(let rows, _) = self else { return isShift }
+    return database.catalog.userRelations.contains { $0.heap == rows.heap && $0.isUnlogged }
   }
 }
 

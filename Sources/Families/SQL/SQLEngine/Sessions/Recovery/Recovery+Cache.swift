@@ -46,6 +46,9 @@ private final class RecoveredState {
   private let slots: [String: ReplicationSlot]
   private let log: RecoveredLog
   private let report: RecoveryViewModel
+  private let anchors: LSNAnchors
+  private let shiftRecordCount: Int
+  private let lastChange: (heap: ObjectID, version: Int)
   private let counters: LogRecord.Counters
   private let unfinished: [(id: TransactionID, open: Recovery.OpenTransaction)]
 
@@ -59,6 +62,8 @@ private final class RecoveredState {
     transactions.copy(from: database.transactions)
     (sequences, slots) = (database.sequences, database.slots)
     self.log = RecoveredLog(log)
+    (anchors, shiftRecordCount) = (database.log.anchors, database.log.shiftRecordCount)
+    lastChange = database.log.lastChange
     (report, counters, unfinished) = (recovery.report, recovery.counters, recovery.unfinished)
   }
 
@@ -73,6 +78,8 @@ private final class RecoveredState {
     database.transactions.copy(from: transactions)
     for (id, state) in sequences { database.setSequence(id, state, isTemporary: false) }
     database.slots = slots
+    (database.log.anchors, database.log.shiftRecordCount) = (anchors, shiftRecordCount)
+    database.log.lastChange = lastChange
     (recovery.report, recovery.counters, recovery.unfinished) = (report, counters, unfinished)
     recovery.finish(
       appendingTo: try log.open(on: environment.disk, now: environment.time.nowMilliseconds))

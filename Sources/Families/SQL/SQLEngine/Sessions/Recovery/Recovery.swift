@@ -94,6 +94,7 @@ final class Recovery {
       now: environment.time.nowMilliseconds
     ) { lsn, payload in try redo(try LogRecord(payload), lsn) }
     report.log = found
+    report.log.recordCount -= database.log.shiftRecordCount
     undo()
     var running = prepared.map { (id: $0.id, parts: $0.open.transactionIDs) }
     if engine.isStandby {
@@ -108,6 +109,7 @@ final class Recovery {
   /// Connects the recovered data to the WAL and the buffer cache.
   func finish(appendingTo log: WriteAheadLog) {
     database.log.adopt(log, counters, commitCount: report.committedCount)
+    if database.log.lastChange.heap == 0 { database.log.lastChange = newestCheckpointedVersion }
     database.sharedBuffers.follow(database.catalog)
     for heap in database.heaps.values { heap.layout.file.cache = database.sharedBuffers }
     for tree in database.indexes.values {
@@ -118,12 +120,21 @@ final class Recovery {
     for heap in database.heaps.values { heap.changes = database.heapLog }
   }
 
+  /// The last version of the table that was written most recently before the checkpoint.
+  private var newestCheckpointedVersion: (heap: ObjectID, version: Int) {
+    let ends: [(writer: TransactionID, heap: ObjectID, version: Int)] = database.heaps.values
+      .filter { $0.versionCount > 0 }
+      .map { ($0.version($0.versionCount - 1).xmin, $0.id, $0.versionCount - 1) }
+    return ends.max { $0 < $1 }.map { ($0.heap, $0.version) } ?? (0, 0)
+  }
+
   private func redo(_ record: LogRecord, _ lsn: UInt64) throws(RecordError) {
     report.note(record, lsn)
     switch record {
     case .change(let change, let writer):
       note(writer, record, lsn)
       try redo(change, writer)
+      database.log.lastChange = (change.heap, change.lastVersion)
       if case .insert(let heap, _, let rows) = change, rows.count > 1 {
         database.log.loadedSizeBytes[heap, default: 0] += rows.bytes.count
       }
@@ -138,6 +149,7 @@ final class Recovery {
       objects[images.id] = images.after
       counters.nextObject = max(counters.nextObject, images.id + 1)
     case .sequence(let stateID, let state):
+      if stateID == WALPositions.shiftID { database.walPositions.noteReplayedShift(state, at: lsn) }
       database.setSequence(stateID, state, isTemporary: false)
       counters.nextObject = max(counters.nextObject, stateID + 1)
     case .commit(let end): commit(end)
@@ -335,5 +347,16 @@ final class Recovery {
       report.noteLost(id, transaction)
     }
     open = [:]
+  }
+}
+
+extension LogRecord.RowChange {
+  /// The last row version that the change writes or deletes.
+  fileprivate var lastVersion: Int {
+    switch self {
+    case .insert(_, let first, let rows): first + max(rows.count, 1) - 1
+    case .update(_, _, let new, _, _): new
+    case .delete(_, let index, _): index
+    }
   }
 }

@@ -1,7 +1,10 @@
 import EngineAPI
 import Storage
 
-/// A report of crash recovery at startup, covering the analysis, redo, and undo phases.
+/// A report of crash recovery at startup.
+///
+/// As in PostgreSQL, it has no undo phase: a transaction without a COMMIT record counts as aborted,
+/// and its row versions stay in the table, invisible.
 struct RecoveryViewModel: ViewModel {
   /// The maximum numbers of records shown from the end of the WAL and from each uncommitted
   /// transaction.
@@ -53,6 +56,7 @@ struct RecoveryViewModel: ViewModel {
   }
 
   mutating func note(_ record: LogRecord, _ lsn: UInt64) {
+    guard !record.isShift else { return }
     if newest.redone.count == Self.recordsShownMax { newest.redone.removeFirst() }
     newest.redone.append(Pending.Item(lsn: lsn, record: record))
   }
@@ -65,13 +69,14 @@ struct RecoveryViewModel: ViewModel {
 
   /// Formats the pending records once the catalog has been recovered.
   mutating func resolve(_ database: Database, _ session: SQLSession) {
-    let line = { (item: Pending.Item) in
-      Line(lsn: item.lsn, text: LogRecordSummary(item.record, database, session))
+    let positions: WALPositions = database.walPositions
+    func lines(_ items: [Pending.Item]) -> [Line] {
+      items.filter { !$0.record.isHidden(in: database) }.map {
+        Line(lsn: positions.lsn(at: $0.lsn), text: LogRecordSummary($0.record, database, session))
+      }
     }
-    redone = newest.redone.map(line)
-    for (index, items) in newest.lost.enumerated() {
-      lost[index].undone = items.reversed().map(line)
-    }
+    redone = lines(newest.redone)
+    for (index, items) in newest.lost.enumerated() { lost[index].undone = lines(items.reversed()) }
     newest = Pending()
   }
 
@@ -79,55 +84,47 @@ struct RecoveryViewModel: ViewModel {
     .panel(
       Figure.Panel(
         title: view, subject: "sql",
-        facts: log.facts, body: .stack([.table(phases), .table(records)]), claim: claim))
+        facts: log.facts, body: .stack([.table(steps)] + (records.map { [.table($0)] } ?? [])),
+        claim: claim))
   }
 
-  private var phases: FigureTable {
-    let start =
+  private var steps: FigureTable {
+    let start: String =
       checkpointFile.map { "\($0): \(counted(checkpointRowCount, "version"))" }
       ?? "no checkpoint"
-    let undoneCount = lost.reduce(0) { $0 + $1.recordCount }
+    let outcomes: String =
+      "\(committedCount) committed, \(rolledBackCount) rolled back, \(lost.count) incomplete"
+      + (prepared.isEmpty ? "" : ", \(prepared.count) prepared")
+    let rebuilt: String = "\(counted(indexCount, "index", "indexes")) (only Loupe does this)"
     return FigureTable(
-      [.init("phase"), .init("result")],
+      [.init("step"), .init("result")],
       rows: [
         FigureTable.Row(["checkpoint", start], role: .dim),
-        FigureTable.Row([
-          "analysis",
-          "\(committedCount) committed, \(rolledBackCount) rolled back, \(lost.count) incomplete"
-            + (prepared.isEmpty ? "" : ", \(prepared.count) prepared"),
-        ]),
         FigureTable.Row(["redo", "\(counted(log.recordCount, "record")) replayed"]),
-        FigureTable.Row([
-          "undo",
-          "\(counted(undoneCount, "record")) of \(counted(lost.count, "transaction"))",
-        ]),
-        FigureTable.Row(
-          [
-            "rebuild",
-            "\(counted(objectCount, "object")), \(counted(indexCount, "index", "indexes"))",
-          ], role: .dim),
-      ])
+        FigureTable.Row(["transactions", outcomes]),
+      ] + (indexCount > 0 ? [FigureTable.Row(["rebuild", rebuilt], role: .dim)] : []))
   }
 
-  private var records: FigureTable {
-    var rows = redone.map { Self.row("redo", $0, .plain) }
-    for transaction in lost.prefix(Self.lostShownMax) {
-      rows += transaction.undone.map { Self.row("undo", $0, .warning) }
+  /// The last records of the WAL and of the incomplete transactions, in the order of the WAL.
+  private var records: FigureTable? {
+    let unfinished: [Line] = lost.prefix(Self.lostShownMax).flatMap(\.undone)
+    let earlier: [Line] = unfinished.filter { !redone.contains($0) }.sorted { $0.lsn < $1.lsn }
+    let rows: [FigureTable.Row] = (earlier + redone).map { line in
+      let text: LogRecordSummary = line.text
+      let isAborted: Bool = lost.contains { "\($0.transaction)" == text.transaction }
+      return FigureTable.Row(
+        [
+          WriteAheadLog.text(ofLSN: line.lsn), text.transaction + (isAborted ? " aborted" : ""),
+          text.operation, text.target, text.change,
+        ], role: isAborted ? .warning : .plain)
     }
+    guard !rows.isEmpty else { return nil }
     return FigureTable(
       [
-        .init("phase"), .init("LSN", alignsRight: true), .init("txn", alignsRight: true),
-        .init("operation"), .init("table (key)"), .init("before → after"),
-      ], rows: rows, omittedCount: max(0, log.recordCount - redone.count),
+        .init("LSN", alignsRight: true), .init("txn"), .init("operation"), .init("table (key)"),
+        .init("before → after"),
+      ], rows: rows, omittedCount: max(0, log.recordCount - rows.count),
       omittedWhat: "earlier records")
-  }
-
-  private static func row(_ phase: String, _ line: Line, _ role: Figure.Role) -> FigureTable.Row {
-    FigureTable.Row(
-      [
-        phase, WriteAheadLog.text(ofLSN: line.lsn), line.text.transaction, line.text.operation,
-        line.text.target, line.text.change,
-      ], role: role)
   }
 
   var claim: Claim? {
@@ -150,9 +147,9 @@ struct RecoveryViewModel: ViewModel {
       let names = lost.prefix(Self.lostShownMax).map { "T\($0.transaction)" }
       let others = lost.count - names.count
       parts.append(
-        "recovery rolled back " + names.joined(separator: ", ")
-          + (others > 0 ? " and \(others) more" : "")
-          + ", which had no COMMIT record")
+        names.joined(separator: ", ") + (others > 0 ? " and \(others) more" : "")
+          + " had no COMMIT record, so \(agreeing(lost.count, "its", "their")) replayed changes "
+          + "stay invisible")
     }
     return Claim(parts.joined(separator: "; "), .observation)
   }

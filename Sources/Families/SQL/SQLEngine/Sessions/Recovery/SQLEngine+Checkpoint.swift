@@ -18,6 +18,7 @@ extension SQLEngine {
     let lsn: UInt64
     let counters = replication?.redo?.counters ?? database.counters
     do throws(StorageError) {
+      database.walPositions.updateShift()
       log.appendSequences(database.sequences)
       try log.sync(now: environment.time.nowMilliseconds)
       lsn = file.endLSN

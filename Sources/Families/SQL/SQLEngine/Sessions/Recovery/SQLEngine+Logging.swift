@@ -45,6 +45,7 @@ extension SQLEngine {
     let log = database.log
     let isWriting = log.isWriting(transaction.id)
     log.hasMaintenance = false
+    database.walPositions.updateShift()
     let moved = log.advancedSequences
     let start = log.bufferedRunStart(of: transaction.id) ?? log.log?.endLSN ?? 0
     log.appendSequences(database.sequences)

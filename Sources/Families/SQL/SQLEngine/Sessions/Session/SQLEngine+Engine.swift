@@ -69,6 +69,10 @@ extension SQLEngine {
 
   /// Makes all acknowledged commits durable.
   private func makeDurable() throws(EngineError) {
+    if database.walPositions.isModeled {
+      database.walPositions.updateShift()
+      database.log.appendSequences(database.sequences)
+    }
     do throws(StorageError) {
       try database.log.sync(now: environment.time.nowMilliseconds)
     } catch {

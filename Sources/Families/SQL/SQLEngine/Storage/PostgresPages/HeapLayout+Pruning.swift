@@ -145,6 +145,16 @@ extension HeapLayout {
       || transactions.status(of: header.xmax) == .aborted
   }
 
+  /// Whether PostgreSQL's indexes have no entry for a version: another version represents its HOT
+  /// chain, or it has been pruned from the chain.
+  func sharesIndexEntry(_ version: Int, _ dead: inout DeadVersions) -> Bool {
+    let header: RowVersion = header(of: version)
+    let isDead: Bool = dead.contains(header)
+    guard isDead || header.xmax != TransactionManager.none else { return false }
+    guard let line = line(of: version)?.line else { return isDead }
+    return !endsChain(line, dead.transactions)
+  }
+
   /// The location that index entries have for a version: the first line pointer of its HOT chain.
   func indexedLocation(of version: Int) -> TupleLocation? {
     guard var location = locations[version], location.block < blocks.count else { return nil }

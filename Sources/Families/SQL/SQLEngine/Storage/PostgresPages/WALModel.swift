@@ -46,9 +46,6 @@ final class WALModel {
   private(set) var usage = WALUsage()
   /// The length of the modeled WAL, in which records are aligned to eight bytes.
   private(set) var endOffset = 0
-  /// The ``endOffset`` at the last sync, and at the last checkpoint.
-  private(set) var syncedOffset = 0
-  private(set) var checkpointOffset = 0
   /// Numbers the intervals between checkpoints.
   private var epoch: UInt32 = 1
 
@@ -76,12 +73,7 @@ final class WALModel {
     endOffset += (RecordSize.image + usedBytes).aligned(to: 8)
   }
 
-  func noteSync() { syncedOffset = endOffset }
-
-  func noteCheckpoint() {
-    epoch &+= 1
-    checkpointOffset = endOffset
-  }
+  func noteCheckpoint() { epoch &+= 1 }
 }
 
 extension HeapLayout {

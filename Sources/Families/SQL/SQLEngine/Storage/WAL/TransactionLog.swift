@@ -76,6 +76,10 @@ final class TransactionLog {
   let model = WALModel()
   /// The LSN of the model's start; nil until ``WALPositions`` reports one.
   var modelOrigin: Int64?
+  /// The LSNs of the current segment's records, if they are not simply shifted positions.
+  var anchors = LSNAnchors()
+  /// The current segment's records that only store the shift of LSNs. Views leave them out.
+  var shiftRecordCount = 0
   var scratch: [UInt8] = []
   var reserve = DiskReserve()
   /// The buffer size that triggers a write before commit. It is raised after a failed write.
@@ -93,6 +97,9 @@ final class TransactionLog {
     self.counters = counters
     advancedSequences = []
   }
+
+  /// The LSN of the end of the log; nil unless LSNs advance with the model.
+  var modeledEndLSN: UInt64? { modelOrigin.map { UInt64(clamping: $0 + Int64(model.endOffset)) } }
 
   /// Whether a transaction is open and has written WAL records.
   func isWriting(_ id: TransactionID) -> Bool { id == lastWriter || writing.contains(id) }
@@ -122,11 +129,12 @@ final class TransactionLog {
     scratch.append(kind.head)
   }
 
-  /// Appends the current record to the WAL.
+  /// Appends the current record to the WAL. Call this before the model counts the record.
   @inline(__always)
   func end(isChange: Bool = true) {
     guard let log, failure == nil, !isReadOnly else { return }
     if isChange { recordCount += 1 }
+    if let lsn = modeledEndLSN { anchors.add(lsn, at: log.endLSN) }
     log.append(scratch)
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
   }
@@ -154,8 +162,8 @@ final class TransactionLog {
     scratch.append(number: id)
     scratch.append(optional: before) { $0.append(sized: $1) }
     scratch.append(optional: after) { $0.append(sized: $1) }
-    if !isReadOnly { model.add(scratch.count) }
     end()
+    if !isReadOnly { model.add(scratch.count) }
   }
 
   /// Appends a record that only logical decoding reads.
@@ -172,6 +180,7 @@ final class TransactionLog {
     guard !advancedSequences.isEmpty else { return }
     for id in advancedSequences.sorted() {
       guard let state = states[id] else { continue }
+      if id == WALPositions.shiftID { shiftRecordCount += 1 }
       begin(.sequence)
       scratch.append(number: id)
       scratch.append(number: state.last)
@@ -206,6 +215,8 @@ final class TransactionLog {
     commitCount = 0
     loadedSizeBytes = [:]
     model.noteCheckpoint()
+    (anchors, shiftRecordCount) = (LSNAnchors(), 0)
+    if let log, let lsn = modeledEndLSN { anchors.add(lsn, at: log.endLSN) }
   }
 
   private func appendCounters(_ new: LogRecord.Counters) {
@@ -231,8 +242,8 @@ final class TransactionLog {
     scratch.append(ranges: LogRecord.TransactionEnd.ranges(ids))
     appendCounters(counters)
     state?.append(to: &scratch)
-    model.add(WALModel.RecordSize.transactionEnd)
     end()
+    model.add(WALModel.RecordSize.transactionEnd)
   }
 
   /// Stops tracking a finished transaction, so that its ID no longer counts as writing.
@@ -326,7 +337,6 @@ extension TransactionLog {
 
   private func sync(_ log: WriteAheadLog) throws(StorageError) {
     try log.sync()
-    model.noteSync()
     unsyncedCommitCount = 0
     lostCommitCount = 0
     hasPendingGroupCommit = false

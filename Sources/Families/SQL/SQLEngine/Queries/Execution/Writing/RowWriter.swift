@@ -136,12 +136,12 @@ final class RowWriter {
     try tracker?.change(version)
     noteCommandID()
     heap.usage.deleteCount += 1
-    heap.layout.wal?.add(WALModel.RecordSize.delete)
     if isMove {
       heap.markMoved(version, by: transaction.writerID, command: transaction.commandID)
     } else {
       heap.markDeleted(version, by: transaction.writerID, command: transaction.commandID)
     }
+    heap.layout.wal?.add(WALModel.RecordSize.delete)
     transaction.hasWritten = true
     if isCopied { try updateCopies(stored(version), nil) }
   }
