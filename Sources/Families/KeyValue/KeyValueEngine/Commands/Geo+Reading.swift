@@ -30,7 +30,10 @@ enum GeoReading {
     defer { splitter.destroy() }
     let adding = Call(
       keyspace: call.keyspace, client: call.client, words: splitter.copy(words), now: call.now)
-    return try SortedSetAddCommands.run(adding, rules: [])
+    let changeCount: Int = call.keyspace.changeCount
+    let reply: Reply = try SortedSetAddCommands.run(adding, rules: [])
+    if call.keyspace.changeCount != changeCount { call.logInstead(words) }
+    return reply
   }
 
   /// Parses a longitude and a latitude, which must be within the Web Mercator bounds.

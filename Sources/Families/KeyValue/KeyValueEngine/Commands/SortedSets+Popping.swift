@@ -64,7 +64,7 @@ enum SortedSetPopCommands {
     for key in keys where mayServe {
       guard let set = try call.findSortedSetForWriting(key) else { continue }
       let pairs = take(call, set, count ?? 1, end)
-      if isBlocking { logPop(call, key, pairs.count / 2, end) }
+      logPop(call, key, pairs.count / 2, end)
       return .array([.bulk(key.copied), call.flattened(pairs, isNested: true)])
     }
     guard isBlocking else { return .nullArray }

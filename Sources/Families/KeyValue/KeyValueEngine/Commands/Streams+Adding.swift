@@ -23,7 +23,9 @@ enum StreamWriteCommands {
     call.changed(call[1], "xadd", .stream)
     if options.bound != nil {
       if options.trim(stream) > 0 { call.notify(call[1], "xtrim", .stream) }
-      if options.isApproximate { logExactly(call, options, stream.pointee) }
+    }
+    if options.isApproximate || options.id != .given(id) {
+      logExactly(call, options, stream.pointee, adding: id)
     }
     call.signalKeyAsReady(call[1])
     return id.reply
@@ -67,16 +69,25 @@ enum StreamWriteCommands {
     return .integer(Int64(removed))
   }
 
-  /// Approximate trimming (`~`) depends on the node layout, so log the equivalent exact trim.
-  private static func logExactly(_ call: Call, _ options: StreamTrimOptions, _ stream: Stream) {
-    var words = [call[0].copied, call[1].copied]
-    switch options.bound {
-    case .length: words += ["MAXLEN", "=", String(stream.length)].map(\.commandBytes)
-    case .firstID, nil:
-      words += ["MINID", "="].map(\.commandBytes)
-      words.append((stream.length > 0 ? stream.firstID : .highest).bytes)
+  /// Logs the ID that XADD chose. Approximate trimming (`~`) depends on the node layout, so it is
+  /// logged as the equivalent exact trim.
+  private static func logExactly(
+    _ call: Call, _ options: StreamTrimOptions, _ stream: Stream, adding id: StreamID? = nil
+  ) {
+    var words: [[UInt8]] = call.words.map(\.copied)
+    if let id { words[options.idIndex] = id.bytes }
+    if options.isApproximate {
+      let bound: [[UInt8]] =
+        switch options.bound {
+        case .length: ["MAXLEN", "=", String(stream.length)].map(\.commandBytes)
+        case .firstID, nil:
+          ["MINID", "="].map(\.commandBytes) + [
+            (stream.length > 0 ? stream.firstID : .highest).bytes
+          ]
+        }
+      words.replaceSubrange(2..<options.idIndex, with: bound)
     }
-    call.logInstead(words + (options.idIndex..<call.count).map { call[$0].copied })
+    call.logInstead(words)
   }
 
   static func delete(_ call: Call) throws(EngineError) -> Reply {

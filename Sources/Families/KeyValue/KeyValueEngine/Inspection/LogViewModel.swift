@@ -26,6 +26,8 @@ struct LogViewModel: ViewModel {
   var failure: String?
   /// The tail that the last recovery truncated, and why; nil if the log was intact.
   var cut: String?
+  /// The ways in which these records differ from Redis's append-only file.
+  var differences: [String] = []
 
   func figure() -> Figure {
     .log(
@@ -36,7 +38,8 @@ struct LogViewModel: ViewModel {
       columns: [.lsn, .recordLength, .init("record")],
       records: newestRecords.map {
         ([text($0.lsn), String($0.sizeBytes), $0.text], $0.isDurable)
-      }, olderRecordCount: olderRecordCount, notes: cut.map { ["at startup, \($0)"] } ?? [],
+      }, olderRecordCount: olderRecordCount,
+      notes: (cut.map { ["at startup, \($0)"] } ?? []) + differences,
       claim: claim)
   }
 
@@ -63,7 +66,7 @@ struct LogViewModel: ViewModel {
 extension LogViewModel {
   /// Returns a one-line summary of a log record.
   static func summary(_ payload: [UInt8]) -> String {
-    CommandLog.decode(payload).map(RecoveryViewModel.text) ?? ""
+    CommandLog.decode(payload).map { LoggedCommands($0).text } ?? ""
   }
 
   /// Returns nil if the log is not open yet.
@@ -86,5 +89,14 @@ extension LogViewModel {
     snapshotFile = engine.recoveryReport.snapshotFile
     failure = engine.store.health.error?.description
     cut = engine.recoveryReport.log.cut?.summary
+    if engine.isRingNode {
+      differences.append("A node of a ring stores versions of keys, and does not use this log.")
+    } else if engine.keyspace.statistics.pointee.expiredKeys > 0 {
+      differences.append("Redis also logs a DEL for each key that expires.")
+    }
+    let names: [String] = newestRecords.map { $0.text.prefix { $0 != " " }.uppercased() }
+    if names.contains(where: ["XREADGROUP", "XCLAIM", "XAUTOCLAIM"].contains) {
+      differences.append("Redis logs each delivery of a stream entry as one XCLAIM.")
+    }
   }
 }

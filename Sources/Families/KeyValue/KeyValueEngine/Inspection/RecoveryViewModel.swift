@@ -5,8 +5,6 @@ import Storage
 struct RecoveryViewModel: ViewModel {
   /// The maximum number of records shown; the newest are kept.
   static let recordsShownMax = 8
-  /// A longer command is truncated.
-  private static let commandSizeBytesMax = 200
 
   var snapshotFile: String?
   var snapshotKeyCount = 0
@@ -17,23 +15,6 @@ struct RecoveryViewModel: ViewModel {
   struct Line: Equatable, Sendable {
     var lsn: UInt64
     var text: String
-  }
-
-  static func text(_ record: CommandLog.Record) -> String {
-    // In a transaction's record, each command follows a SELECT of its database.
-    let commands = stride(from: record.commands.count > 1 ? 1 : 0, to: record.commands.count, by: 2)
-      .map { record.commands[$0] }
-    let first = commands.first.map { words in
-      var (shown, room) = ([String](), commandSizeBytesMax)
-      for word in words {
-        shown.append(room > 0 ? QuotedBytes.plain(Array(word.prefix(room))) : "")
-        room -= word.count + 1
-        if room < -1 { return shown.joined(separator: " ") + "…" }
-      }
-      return shown.joined(separator: " ")
-    }
-    let more = commands.count > 1 ? " (+\(commands.count - 1) in the same record)" : ""
-    return (first ?? "") + more
   }
 
   func figure() -> Figure {

@@ -76,7 +76,7 @@ extension KeyValueEngine {
     }
     if newest.isEmpty { keyspace.markAllNew(now: environment.time.nowMilliseconds) }
     recoveryReport.newestRecords = newest.map {
-      RecoveryViewModel.Line(lsn: $0.lsn, text: RecoveryViewModel.text($0.record))
+      RecoveryViewModel.Line(lsn: $0.lsn, text: LoggedCommands($0.record).text)
     }
     keyspace.normalize(now: environment.time.nowMilliseconds)
     recoveryReport.keyCount = keyspace.keyCount

@@ -63,9 +63,7 @@ package struct ReplicationRecord: Sendable {
 
   /// The beginning of the commands, for views.
   package var text: String {
-    let shown = commands.lazy.filter { $0[0] != Array("SELECT".utf8) }.prefix(2)
-    let lines = shown.map { $0.prefix(6).map { QuotedBytes.plain(Array($0.prefix(40))) } }
-    return lines.map { $0.joined(separator: " ") }.joined(separator: "; ")
+    LoggedCommands(commands, databaseIndex: databaseIndex, time: time).text
   }
 }
 
