@@ -65,7 +65,7 @@ extension Broker {
       if queue.stores(message) {
         var kept = entry
         kept.deliveryCount = 1
-        wal.write { $0.enqueue(kept, level: queue.level(of: message), in: queue) }
+        wal.enqueue(kept, level: queue.level(of: message), in: queue)
       } else {
         memory.noteTransient(entry, in: queue)
       }

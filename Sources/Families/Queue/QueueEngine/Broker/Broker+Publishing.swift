@@ -111,7 +111,7 @@ extension Broker {
     let level = queue.level(of: entry.message)
     if queue.kind == .quorum { wal.needsMajority = true }
     if queue.stores(entry.message) {
-      wal.write { $0.enqueue(entry, level: level, in: queue) }
+      wal.enqueue(entry, level: level, in: queue)
     } else {
       memory.noteTransient(entry, in: queue)
     }

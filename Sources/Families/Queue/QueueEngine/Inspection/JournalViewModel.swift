@@ -61,7 +61,7 @@ struct JournalViewModel: ViewModel {
     .log(
       title: "journal", subject: "queue",
       facts: [
-        "on disk \(persistentCount)", "in memory only \(transientCount)", "sync=\(sync)",
+        "persistent \(persistentCount)", "transient \(transientCount)", "sync=\(sync)",
       ],
       segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),

@@ -18,7 +18,7 @@ struct ListedMessage {
       .init("message", meaning: "its position in the queue; Loupe numbers messages from 1"),
       .init("state"), .init("body"),
     ] + priority + [
-      .init("stored", isOptional: true, meaning: "only a message on disk survives a restart")
+      .init("stored", isOptional: true, meaning: "only a message on disk survives a crash")
     ]
   }
 

@@ -146,7 +146,7 @@ extension QueueViewModel {
       [
         .init("message", meaning: "its position in the queue; Loupe numbers messages from 1"),
         .init("state"), .init("body"),
-        .init("stored", isOptional: true, meaning: "only a message on disk survives a restart"),
+        .init("stored", isOptional: true, meaning: "only a message on disk survives a crash"),
       ], rows: rows, omittedCount: readyCount + unackedCount - rows.count, omittedWhat: "messages")
   }
 
@@ -164,7 +164,9 @@ extension QueueViewModel {
     return FigureTable.Row(
       styled: [
         FigureText("#\(entry.sequence)"), state, FigureText(entry.text),
-        entry.isStored ? FigureText("on disk", .good) : FigureText("in memory", .dim),
+        entry.isDurable
+          ? FigureText("on disk", .good)
+          : entry.isStored ? FigureText("not fsynced", .warning) : FigureText("in memory", .dim),
       ], explanation: sentences.joined(separator: " "))
   }
 

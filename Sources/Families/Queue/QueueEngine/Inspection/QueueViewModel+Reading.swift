@@ -161,6 +161,7 @@ extension QueueViewModel.Entry {
     isPersistent = entry.message.isPersistent
     deliveryCount = Int(entry.deliveryCount)
     isStored = queue.stores(entry.message)
+    isDurable = isStored && queue.isSynced(entry.sequence)
     deliveryTag = tag
   }
 }

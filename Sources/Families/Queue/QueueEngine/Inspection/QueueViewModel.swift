@@ -31,6 +31,8 @@ struct QueueViewModel: ViewModel {
     var deliveryCount: Int
     /// Whether the message is stored in the journal.
     var isStored: Bool
+    /// Whether an fsync has made that record durable.
+    var isDurable: Bool
     /// The delivery tag, or nil while the message is ready.
     var deliveryTag: UInt64?
   }

@@ -56,6 +56,14 @@ final class BrokerWAL {
     write(&writer)
   }
 
+  /// Logs a new message of a queue.
+  @inline(__always)
+  func enqueue(_ entry: QueuedMessage, level: Int, in queue: Queue) {
+    write { $0.enqueue(entry, level: level, in: queue) }
+    guard !isReplaying, let log, queue.firstUnsynced?.durableLSN != log.durableLSN else { return }
+    queue.firstUnsynced = (entry.sequence, log, log.durableLSN)
+  }
+
   /// Logs a definition, and requires it to be durable before the reply.
   func define(_ definition: Definition) {
     write { $0.define(definition) }

@@ -68,6 +68,7 @@ struct EntryReader {
       guard let message = lastMessage else {
         throw reader.makeError("no message stands before this")
       }
+      broker.queues.noteUse(of: queue)
       queue.levels[level].append(
         QueuedMessage(
           message: message, sequence: sequence, expiry: try reader.number(),
@@ -82,7 +83,7 @@ struct EntryReader {
   private func changeStream(_ kind: EntryWriter.Kind, _ reader: inout RecordReader)
     throws(RecordError)
   {
-    guard let log = broker.queues[try reader.number()]?.stream else {
+    guard let queue = broker.queues[try reader.number()], let log = queue.stream else {
       throw reader.makeError("an entry refers to a stream that does not exist")
     }
     let pages = broker.wal.pages
@@ -91,6 +92,7 @@ struct EntryReader {
       guard let message = lastMessage else {
         throw reader.makeError("no message stands before this")
       }
+      broker.queues.noteUse(of: queue)
       log.append(message, at: try reader.number(), pages)
     case .startSegment: log.startSegment()
     case .removeSegment: log.removeFirstSegment(pages)

@@ -1,3 +1,5 @@
+import Storage
+
 /// A queue: its messages in order, and the consumers that they are delivered to.
 ///
 ///     publish ─► ready ─► delivered to consumer ─► acknowledged
@@ -38,6 +40,9 @@ final class Queue {
   /// The overflow state of a quorum queue with `reject-publish`.
   var overflow = OverflowState()
   private(set) var nextSequence: UInt64 = 1
+
+  /// The first message that was journaled after a sync, and the durable end of the journal then.
+  var firstUnsynced: (sequence: UInt64, log: WriteAheadLog, durableLSN: UInt64)?
 
   /// The unblocked consumers, in delivery order.
   var consumers = ConsumerRing()
@@ -108,6 +113,12 @@ final class Queue {
   /// Whether the journal keeps a message. Only classic queues have transient messages.
   func stores(_ message: Message) -> Bool {
     isDurable && (message.isPersistent || kind != .classic)
+  }
+
+  /// Whether a message that the journal keeps would survive a power failure.
+  func isSynced(_ sequence: UInt64) -> Bool {
+    guard let first = firstUnsynced else { return true }
+    return sequence < first.sequence || first.log.durableLSN > first.durableLSN
   }
 
   func countUnacked(_ entry: QueuedMessage) {
