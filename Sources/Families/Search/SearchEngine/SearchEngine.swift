@@ -48,6 +48,7 @@ final class SearchEngine {
       (catalog, log) = try Catalog.open(
         on: environment.disk, now: environment.time.nowMilliseconds, environment.budget)
     } catch { throw error.engineError }
+    lastIndexUUID = catalog.lastReplayedIndex.flatMap { catalog.indices[$0]?.uuid }
     loadedUUIDs = Set(catalog.indices.values.map(\.uuid))
     catalog.refresh(now: now, environment.budget)
   }
@@ -95,6 +96,7 @@ final class SearchEngine {
       response = Response(status: error.status, error.body)
     }
     try commitRequest(call.changes)
+    if call.needsCheckpoint { _ = try perform(.checkpoint) }
     return filtered(response, for: request)
   }
 

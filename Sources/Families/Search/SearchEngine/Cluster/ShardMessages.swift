@@ -4,7 +4,7 @@ import UnicodeText
 /// A coordinator's request to a shard, other than a document write.
 package struct ShardRequest: Hashable {
   package enum Kind: Hashable {
-    case query, stats, refresh, merge
+    case query, stats, refresh, merge, flush
     case get(ExactText, isRealtime: Bool)
   }
 
@@ -14,7 +14,7 @@ package struct ShardRequest: Hashable {
   init(_ shard: ShardID, _ kind: Kind) { (self.shard, self.kind) = (shard, kind) }
 
   /// Whether the request goes to every copy of the shard instead of one.
-  package var isBroadcast: Bool { kind == .stats || isMaintenance }
+  package var isBroadcast: Bool { kind == .stats || kind == .flush || isMaintenance }
   var isMaintenance: Bool { kind == .refresh || kind == .merge }
 
   /// Elasticsearch's name for the message, without its prefix.
@@ -24,6 +24,7 @@ package struct ShardRequest: Hashable {
     case .get: "get[s]"
     case .stats: "stats[n]"
     case .refresh: "refresh[s]"
+    case .flush: "flush[s]"
     case .merge: "forcemerge[n]"
     }
   }

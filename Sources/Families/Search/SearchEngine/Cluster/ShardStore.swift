@@ -81,6 +81,7 @@ package final class ShardStore {
 
   package func reply(_ request: ShardRequest) -> ShardReply? {
     guard let index else { return nil }
+    if request.kind == .flush, (try? engine.perform(.checkpoint)) == nil { return nil }
     if request.isMaintenance { refresh() }
     let range = 0..<index.readers.count
     if request.kind == .merge { index.merge(range) }

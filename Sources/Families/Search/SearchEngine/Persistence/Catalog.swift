@@ -26,6 +26,9 @@ final class Catalog {
   private var onDemandRefreshes = RefreshSchedule()
   private var backgroundRefreshes = RefreshSchedule()
 
+  /// The index of the last document that recovery applied. Views show it by default.
+  var lastReplayedIndex: String?
+
   /// Set in a cluster node's catalog.
   var access: ShardAccess?
 

@@ -10,6 +10,8 @@ final class Call {
   let url: Options
   let context: SearchContext
   private(set) var changes: [SearchChange] = []
+  /// Whether a checkpoint must precede the response.
+  var needsCheckpoint: Bool = false
   private var isBodyRead = false
 
   init(_ engine: SearchEngine, _ request: RESTRequest, _ arguments: [String: String]) {

@@ -37,13 +37,15 @@ extension Router {
     return Response(status: 200, ["_shards": shards(indices, .refresh)])
   }
 
-  /// Handles `_flush`, which has nothing to sync because every write is already durable.
+  /// Handles `_flush`. A checkpoint stands for Lucene's commit, and empties the translog.
   private static func flush(_ call: Call) throws(SearchError) -> Response {
     let (forces, waits) = (try call.url.flag("force"), try call.url.flag("wait_if_ongoing"))
     if forces == true, waits == false {
       throw .validation("wait_if_ongoing must be true for a force flush")
     }
-    return Response(status: 200, ["_shards": shards(try openIndices(call))])
+    let indices: [SearchIndex] = try openIndices(call)
+    call.needsCheckpoint = indices.contains { $0.access == nil }
+    return Response(status: 200, ["_shards": shards(indices, .flush)])
   }
 
   /// Handles `_cache/clear`, which does nothing because Loupe has no caches.
