@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// Decodes the field values from an index key, so that a covered query does not have to fetch the
 /// document.
 ///
@@ -98,5 +100,61 @@ struct KeyDecoder {
       return .objectID(ObjectID(high: high, low: UInt32(low >> 32)))
     default: return nil
     }
+  }
+}
+
+/// Decoding for views, which need no exact types.
+extension KeyDecoder {
+  /// Describes each field of a key. As in MongoDB, a missing field is null, and an empty array is
+  /// undefined. The description ends at the first value that cannot be decoded.
+  static func texts(
+    of entry: KeyEntry, _ definition: IndexDefinition, _ text: (BSONValue) -> String
+  ) -> [String] {
+    if let values = values(entry, definition) { return values.map(text) }
+    guard !definition.fields.contains(where: \.isGeo) else {
+      return ["0x" + Hexadecimal.text(of: entry.bytes.prefix(12))]
+    }
+    var decoder = KeyDecoder(entry)
+    var texts: [String] = []
+    // A text key starts with a term and its score, and a wildcard key with a path and its value.
+    let isPair: Bool = definition.fields.contains { $0.kind == .text || $0.kind == .wildcard }
+    for index in 0..<(isPair ? 2 : definition.fields.count) {
+      let flip: UInt8 = !isPair && definition.fields[index].isDescending ? 0xFF : 0
+      let order: UInt8 = decoder.bytes[min(decoder.offset, decoder.bytes.count - 1)] ^ flip
+      let isCollated: Bool =
+        order == BSONType.string.order && definition.collation != nil && !(isPair && index == 0)
+      guard let value = decoder.approximateNext(order, flip) else {
+        let kind: String =
+          order == BSONType.document.order ? "{…}" : order == BSONType.array.order ? "[…]" : "…"
+        return texts + [kind]
+      }
+      texts.append(isCollated ? "(collation key)" : text(value))
+    }
+    return texts
+  }
+
+  private mutating func approximateNext(_ order: UInt8, _ flip: UInt8) -> BSONValue? {
+    let constants: [BSONValue] = [.null, .undefined, .minKey, .maxKey]
+    if let constant = constants.first(where: { $0.type.order == order }) {
+      offset += 1
+      return constant
+    }
+    guard order == BSONType.int32.order else { return next(0, isDescending: flip != 0) }
+    offset += 1
+    let word: UInt64 = number(flip)
+    let double: Double =
+      word == 0 ? .nan : Double(bitPattern: word >> 63 == 1 ? word & ~(1 << 63) : ~word)
+    guard offset < bytes.count, bytes[offset] ^ flip == KeyEncoder.isInexact else {
+      return Int64(exactly: double).map { .int64($0) } ?? .double(double)
+    }
+    // The marker and an exponent of two bytes precede the exact digits.
+    let sign: UInt8 = double < 0 ? ~flip : flip
+    let digits: [UInt8] = bytes.dropFirst(offset + 3).map { $0 ^ sign }.prefix { $0 != 0 }
+    offset += 3 + digits.count + 1
+    let padded: String = String(decoding: digits, as: UTF8.self) + String(repeating: "0", count: 19)
+    let length: Int = Int64(exactly: double).map { String($0.magnitude).count } ?? 0
+    guard length > 15, length >= digits.count, let magnitude = Int64(padded.prefix(length))
+    else { return .double(double) }
+    return .int64(double < 0 ? -magnitude : magnitude)
   }
 }

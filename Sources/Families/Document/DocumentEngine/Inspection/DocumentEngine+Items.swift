@@ -160,8 +160,10 @@ extension Collection {
 extension Index {
   func row(_ entry: KeyEntry, _ document: UnsafeRawPointer?) -> FigureTable.Row {
     let view = document.map { BSONView(.document, $0) }
-    let key = values(of: entry, view).map { $0.map { ShellText.line($0) }.joined(separator: ", ") }
-    let text = key ?? "0x" + Hexadecimal.text(of: entry.bytes.prefix(32))
+    let parts: [String] =
+      values(of: entry, view)?.map { ShellText.line($0) }
+      ?? KeyDecoder.texts(of: entry, definition) { ShellText.line($0) }
+    let text: String = parts.joined(separator: ", ")
     return FigureTable.Row(styled: [
       FigureText(String(text.prefix(ShellText.lengthMax))), FigureText("\(entry.record)", .dim),
       FigureText(view?.field("_id").map { ShellText.line($0, lengthMax: 40) } ?? ""),

@@ -56,10 +56,9 @@ struct IndexViewModel: ViewModel {
   }
 
   private static func text(_ entry: KeyEntry, _ definition: IndexDefinition) -> String {
-    guard let values = KeyDecoder.values(entry, definition) else {
-      return "0x" + Hexadecimal.text(of: entry.bytes.prefix(6))
-    }
-    return values.map { Excerpt.of(ExtendedJSONWriter.text(of: $0)) }.joined(separator: ",")
+    KeyDecoder.texts(of: entry, definition) {
+      $0.type == .undefined ? "undefined" : Excerpt.of(ExtendedJSONWriter.text(of: $0))
+    }.joined(separator: ",")
   }
 
   private static func layered(_ node: Node) -> LayeredTree.Node {
@@ -81,7 +80,9 @@ struct IndexViewModel: ViewModel {
     let levels = (0..<height).map { level in
       level == height - 1 ? "leaf" : level == 0 ? "root" : "inner"
     }
-    let arrays = multikeyPaths.isEmpty ? "" : "  arrays in " + multikeyPaths.joined(separator: ", ")
+    // A wildcard index of the whole document has an empty path.
+    let paths: [String] = multikeyPaths.map { $0.isEmpty ? "some fields" : $0 }
+    let arrays = paths.isEmpty ? "" : "  arrays in " + paths.joined(separator: ", ")
     return .panel(
       Figure.Panel(
         title: "index", subject: "doc:\(collection) \(name)",

@@ -36,30 +36,38 @@ struct JournalViewModel: ViewModel {
     olderRecordCount = log.segmentRecordCount - entries.count
   }
 
-  /// Returns a one-line summary of a journal record.
+  /// Returns a one-line summary of a journal record. If it writes documents, it leaves out the
+  /// implicit creation of their collection.
   static func summary(_ payload: [UInt8]) -> String {
-    var (first, count) = ("", 0)
+    var (firstWrite, firstCommand): (String?, String?) = (nil, nil)
+    var (writeCount, commandCount): (Int, Int) = (0, 0)
     OperationLog.visit(.init(timestamp: BSONTimestamp(0), count: 0, bytes: payload)) {
       operation, reader, _ in
-      count += 1
-      guard count == 1 else { return }
+      if case .command = operation { commandCount += 1 } else { writeCount += 1 }
+      guard firstWrite == nil else { return }
       switch operation {
-      case .insert(_, let document):
-        first =
-          "insert \(reader.namespace) "
-          + (document["_id"].map { ExtendedJSONWriter.text(of: $0) } ?? "")
+      case .insert(_, let document): firstWrite = "insert \(reader.namespace) \(text(of: document))"
       case .update(_, let key, let change, _, _):
-        first =
-          "update \(reader.namespace) " + ExtendedJSONWriter.text(of: key) + " "
-          + ExtendedJSONWriter.text(of: change)
-      case .delete(_, let key, _):
-        first = "delete \(reader.namespace) " + ExtendedJSONWriter.text(of: key)
-      case .command(let database, let command):
+        firstWrite = "update \(reader.namespace) \(text(of: key)) \(text(of: change))"
+      case .delete(_, let key, _): firstWrite = "delete \(reader.namespace) \(text(of: key))"
+      case .command(let database, let command) where firstCommand == nil:
         let (name, value) = command.first { _ in true } ?? ("", .null)
-        first = "\(name) \(database).\(value.text ?? "")"
+        firstCommand = "\(name) " + (name == "noop" ? "" : "\(database).") + (value.text ?? "")
+      case .command: break
       }
     }
-    return Excerpt.of(first) + (count > 1 ? " and \(count - 1) more" : "")
+    let count: Int = writeCount > 0 ? writeCount : commandCount
+    return Excerpt.of(firstWrite ?? firstCommand ?? "")
+      + (count > 1 ? " and \(count - 1) more" : "")
+  }
+
+  /// Abbreviates a generated `_id`, which would leave no room for the other fields.
+  private static func text(of document: BSONDocument) -> String {
+    guard case .objectID(let id)? = document["_id"] else {
+      return ExtendedJSONWriter.text(of: document)
+    }
+    let others: Substring = ExtendedJSONWriter.text(of: document.removing("_id")).dropFirst()
+    return "{\"_id\":…\(id.text.suffix(4))" + (others == "}" ? "" : ",") + others
   }
 
   func figure() -> Figure {

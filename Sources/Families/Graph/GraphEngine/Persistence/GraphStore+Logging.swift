@@ -6,7 +6,10 @@ extension GraphStore: LoggedStore {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPECY1")
 
   func apply(record: [UInt8]) throws(RecordError) {
-    for change in try GraphChange.changes(in: record) { apply(change) }
+    for change in try GraphChange.changes(in: record) {
+      if case .node(let id, _, _) = change { lastReplayedNode = id }
+      apply(change)
+    }
     reclaimMemory()
   }
 

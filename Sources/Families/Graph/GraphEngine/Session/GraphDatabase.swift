@@ -60,6 +60,7 @@ final class GraphDatabase {
         GraphStore.format, of: store, on: environment.disk, subject: "cypher",
         segmentSizeBytesMax: 32 << 20)
     } catch { throw error.engineError }
+    if log.recovery.log.recordCount > 0 { lastNode = store.lastReplayedNode }
   }
 
   func makeRandom() -> SeededRandom { random.split() }

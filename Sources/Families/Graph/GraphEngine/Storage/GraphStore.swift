@@ -28,6 +28,8 @@ final class GraphStore {
   var labels = NameTable()
   var types = NameTable()
   var keys = NameTable()
+  /// The last node that recovery applied from the log or the snapshot.
+  var lastReplayedNode: NodeID?
 
   /// The distinct label sets, each sorted by label name. Set 0 is empty.
   private(set) var labelSets: [[UInt32]] = [[]]

@@ -45,6 +45,9 @@ extension Broker {
     case .restored(let partitionID, let state): partition(at: partitionID)?.restore(state)
     case .appended(let partitionID, let batch):
       guard let partition = partition(at: partitionID) else { return }
+      if topicsByNumber[partitionID.topicNumber]?.isInternal == false {
+        focus.use(topic: partitionID.topicNumber)
+      }
       try partition.recover(names)
       batch.withUnsafeBytes { bytes in
         guard let header = BatchHeader(bytes), header.baseOffset >= partition.endOffset else {

@@ -32,6 +32,17 @@ struct ListedRecord {
       })
   }
 
+  /// `key=value`, or only the value if there is no key.
+  var summary: String {
+    if let marker { return marker.isCommit ? "COMMIT marker" : "ABORT marker" }
+    let texts: [String] = (key == nil ? [value] : [key, value]).map { bytes in
+      guard let bytes else { return "NULL" }
+      let piece: ArraySlice<UInt8> = Self.firstPiece(of: bytes[...])
+      return Self.text(of: piece) + (piece.count < bytes.count ? "…" : "")
+    }
+    return texts.joined(separator: "=")
+  }
+
   private static func cell(_ bytes: [UInt8]?) -> FigureText {
     guard let bytes else { return FigureText("NULL", .dim) }
     let piece = firstPiece(of: bytes[...])

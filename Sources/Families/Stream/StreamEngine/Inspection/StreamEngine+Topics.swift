@@ -133,13 +133,44 @@ extension Change {
       "\(counted(count, "partition")) for topic \(topic(number))"
     case .brokerConfigured: "configure the broker"
     case .appended(let partitionID, let batch):
-      "append \(batch.count) B to \(partition(partitionID))"
+      partition(partitionID)
+        + batch.withUnsafeBytes {
+          Self.summary(ofBatch: $0, in: topic(partitionID.topicNumber))
+        }
     case .rolled(let partitionID, _): "roll a segment of \(partition(partitionID))"
     case .replaced(let partitionID, _): "replace segments of \(partition(partitionID))"
     case .producerSet(_, let producerID, _): "set the state of producer \(producerID)"
     case .producerIDs(let next): "reserve producer IDs below \(next)"
     case .defined(let name, let statement): "\(statement == nil ? "drop" : "define") \(name)"
     case .restored: "restore a partition"
+    }
+  }
+
+  /// The offset and contents of a batch's first record: ` @7 key=value (+2 more)`.
+  private static func summary(ofBatch batch: UnsafeRawBufferPointer, in topic: String) -> String {
+    guard let header = BatchHeader(batch), header.sizeBytes <= batch.count else { return "" }
+    let first: String? = try? RecordCursor.withRecords(of: batch, header) {
+      (cursor) throws(EngineError) -> String in
+      guard let record = try cursor.next() else { return "no records" }
+      if topic == "__consumer_offsets", !header.isControl, let commit = OffsetRecord(record) {
+        return commit.summary
+      }
+      if topic == "__transaction_state" { return "transaction state" }
+      return ListedRecord(record, header, partition: 0).summary
+    }
+    let more: String = header.recordCount > 1 ? " (+\(header.recordCount - 1) more)" : ""
+    return " @\(header.baseOffset) \(first ?? "unreadable")\(more)"
+  }
+}
+
+extension OffsetRecord {
+  fileprivate var summary: String {
+    switch self {
+    case .offset(let group, let partition, let committed):
+      "\(group): \(partition.topic)-\(partition.partition) "
+        + (committed.map { "at \($0.offset)" } ?? "deleted")
+    case .group(let group, let generation, _, _):
+      "\(group): " + (generation.map { "generation \($0)" } ?? "deleted")
     }
   }
 }
