@@ -42,7 +42,10 @@ extension ClusterEngine {
     case "\(name).messages":
       return MessagesViewModel(name, lastStatement.activity, since: lastStatement.start)
     case "\(name).raft": return try raftView(of: arguments.joined(separator: " "))
-    default: return try model.viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
+    default:
+      let view: any ViewModel = try model.viewedNode(node).engine.viewModel(
+        of: topic, arguments: arguments)
+      return (model is LogShippingCluster ? EngineLogViewModel(view) : nil) ?? view
     }
   }
 
