@@ -149,7 +149,7 @@ import Testing
     let read: String = "SELECT 'at=' || pg_current_wal_lsn();"
     let shown: String = try output(
       "sql", Self.table + [read, Self.hotUpdate] + event + [Self.hotUpdate],
-      [read, "DELETE FROM t WHERE id = 5;", "\\view wal", read, "\\view wal rows=3"])
+      [read, "DELETE FROM t WHERE id = 5;", "\\view wal", read, "\\view wal rows=40"])
     let positions: [Substring] = shown.matches(of: /at=(\S+)/).map(\.1)
     try #require(positions.count == 2, "\(shown)")
     let views: [String] = shown.components(separatedBy: "─ wal ─")

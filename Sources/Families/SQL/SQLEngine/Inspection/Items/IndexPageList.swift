@@ -98,7 +98,8 @@ struct IndexPageList {
       )
       let cells = [
         reader.text.text(ofVersion: entry.version) + (position == touched ? " ▸" : ""), key,
-        versions.ctid(entry.version), isDead ? "✝ dead row" : "",
+        TupleID.text(of: versions.heap.layout.indexedLocation(of: entry.version)),
+        isDead ? "✝ dead row" : "",
       ]
       return ItemList.Row(
         key, .init(cells, role: position == touched ? .accent : isDead ? .dim : .plain))
@@ -107,7 +108,8 @@ struct IndexPageList {
       panel,
       headings: [
         .init(model.columns.joined(separator: ",")), .init("ver"),
-        .init("ctid", isOptional: true, meaning: "the heap page and slot of the row version"),
+        .init(
+          "ctid", isOptional: true, meaning: "the heap page and slot where its HOT chain starts"),
         .init(""),
       ], rows: rows
     ) { key in versions.heap.index(ofKey: key).flatMap(versions.fields) }

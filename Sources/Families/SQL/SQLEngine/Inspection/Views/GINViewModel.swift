@@ -5,6 +5,7 @@ import EngineAPI
 struct GINViewModel: ViewModel {
   static let keysShownMax = 10
   static let rowsShownMax = 5
+  private static let updatesSearchedMax: Int = 256
 
   struct Entry: Equatable, Sendable {
     var column: String
@@ -56,11 +57,22 @@ struct GINViewModel: ViewModel {
       return Entry(
         column: reader.columns[list.keyPosition], key: Self.key(ofList: number, list, reader),
         rowCount: list.versions.count,
-        rows: list.versions.prefix(Self.rowsShownMax).map {
-          TupleID.text(of: layout.indexedLocation(of: $0))
-        },
+        rows: Self.firstRows(of: list.versions, layout),
         isSearched: searched.contains(number))
     }
+  }
+
+  /// The lowest `ctid` values of a list. A HOT update's version is near the end of the list, but
+  /// has the `ctid` of its chain.
+  private static func firstRows(of versions: [Int], _ layout: HeapLayout) -> [String] {
+    let updated: [Int] = versions.dropFirst(rowsShownMax).suffix(updatesSearchedMax).filter {
+      layout.line(of: $0)?.line.isHeapOnly == true
+    }
+    let locations: [TupleLocation] = (versions.prefix(rowsShownMax) + updated).compactMap {
+      layout.indexedLocation(of: $0)
+    }
+    return locations.sorted { ($0.block, $0.offset) < ($1.block, $1.offset) }.prefix(rowsShownMax)
+      .map { TupleID.text(of: $0) }
   }
 
   /// Finds a list's key among the keys of its first row.
