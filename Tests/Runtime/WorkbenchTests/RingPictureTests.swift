@@ -21,7 +21,7 @@ struct RingPictureTests {
 
   /// The angle of each label around the drawn circle, and of `◆`, clockwise from the top.
   private func angles(in picture: String) throws -> [String: Double] {
-    let lines = picture.split(separator: "\n").dropFirst().prefix(11).map { Array($0.prefix(26)) }
+    let lines = picture.split(separator: "\n").dropFirst().prefix { $0.hasPrefix("  ") }.map { Array($0.prefix(26)) }
     let dots = lines.indices.flatMap { y in
       lines[y].indices.filter { ("\u{2801}"..."\u{28FF}").contains(lines[y][$0]) }.map {
         (x: $0, y: y)

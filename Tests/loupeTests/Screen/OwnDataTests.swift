@@ -97,8 +97,8 @@ import Testing
 
   @Test func `a result in the grid is printed only on request`() throws {
     let terminal = try start("sql", columns: 80, rows: 24)
-    try terminal.type("SELECT generate_series(1, 3);\r", until: "3 rows in the grid")
-    try terminal.type("\u{1B}[5~", until: "(3 rows)")
+    try terminal.type("SELECT generate_series(1, 9);\r", until: "9 rows in the grid")
+    try terminal.type("\u{1B}[5~", until: "(9 rows)")
   }
 
   @Test func `a question mark searches the help in a pipe`() throws {

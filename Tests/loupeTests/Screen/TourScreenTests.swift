@@ -96,7 +96,7 @@ import Testing
   @Test func `a session with data keeps its family, and typing replaces an offer`() throws {
     try play(#"\panes wal"#, at: (80, 24)) { terminal in
       try terminal.type("", until: "kv> SET a 1")
-      try terminal.type("SET b 2\r\r\\panes ring\r", until: "needs a cluster")
+      try terminal.type("SET b 2\r\r\\panes ring\r", until: "topology cql cluster")
       try terminal.type("\\compare ONE vs QUORUM\r", until: "settings of cql")
       try terminal.type("KEYS *\r", until: #"1) "b""#)
       #expect(!terminal.screen.contains("SET a 1"))

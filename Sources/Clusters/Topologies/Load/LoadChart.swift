@@ -95,12 +95,12 @@ struct LoadChart {
     let others = series.map(\.label).filter { $0 != "ok" && !harms.contains($0) }
     let markCount = min(3, ((all.map(\.marks.count).max() ?? 0) + 1) / 2)
     // Each mention is one line. The parts of a list keep their order of importance.
-    let wishes: [[String]] = [
+    let requests: [[String]] = [
       ["ok"], Array(harms.prefix(2)), ["marks"], Array(harms.dropFirst(2)), ["time", "ok"],
       markCount > 1 ? ["marks"] : [], others, ["ok"], harms, markCount > 2 ? ["marks"] : [],
       ["ok"], harms, ["ok", "ok"],
     ]
-    let granted = wishes.joined().prefix(max(1, rowCount))
+    let granted = requests.joined().prefix(max(1, rowCount))
     func height(_ label: String) -> Int { granted.count { $0 == label } }
     let marks = (markLines + ["", "", ""]).prefix(height("marks")).map { FigureNote("", $0) }
     let lines =

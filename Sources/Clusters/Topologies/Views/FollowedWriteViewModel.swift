@@ -153,7 +153,7 @@ struct FollowedWriteViewModel: ViewModel {
     let cause =
       flushed.count == 1
       ? "\(first.name)'s memtable was full, so the write is already in SSTable #\(first.number)"
-      : "the memtables of \(flushed.map(\.name).inProse) were full, so the write is already in SSTables"
+      : "the memtables of \(flushed.map(\.name).inProse) were full, so SSTables have the write"
     let pending = names { $0.hasWrite && !$0.isDurable }
     guard !pending.isEmpty else { return cause }
     let rest = pending.count == 1 ? "has not synced it" : "have not synced it"

@@ -64,10 +64,9 @@ extension RingViewModel {
       keys: keys, participants: nodes.map(\.name))
     let states = FigureText(
       joining: nodes.map { "\($0.name) \(Self.state(of: $0))" }, separator: "  ")
-    let isUnrolled = briefNotes.isEmpty && nodes.allSatisfy { $0.tokens.count == 1 }
     let point = Figure.notes(briefNotes + [FigureNote("nodes", states)])
     panel.forms = [
-      .init(.point, isUnrolled ? .stack([drawing.circle(), point]) : point),
+      .init(.point, briefNotes.isEmpty ? .stack([drawing.circle(), point]) : point),
       .init(.context, columnsMin: 48, picture(rows: 7, Array(briefNotes.prefix(1)))),
       .init(.context, columnsMin: 48, picture(rows: 7, notes)),
       .init(.detail, panel.body),

@@ -23,6 +23,7 @@ extension FigureRenderer {
   /// A ring as a line. Its points keep their order, but are spread evenly, so that all are named.
   private func unrolled(_ ring: FigureRing) -> StyledLine {
     let points = ring.points.filter { !$0.isOptional }.sorted { $0.position < $1.position }
+    guard points.contains(where: { !$0.label.isEmpty }) else { return ticks(of: ring) }
     let texts = points.map { "\($0.symbol)\(VisibleText.line($0.label))" }
     let free = width - 7 - texts.reduce(0) { $0 + TextWidth.columns(of: $1) }
     let gap = String(repeating: glyphs.rule, count: max(0, free / (points.count + 1)))
@@ -30,6 +31,18 @@ extension FigureRenderer {
     for (point, text) in zip(points, texts) {
       line.append(text, point.role)
       line.append(gap, .dim)
+    }
+    line.append(glyphs.laneEnd, .dim)
+    return line
+  }
+
+  /// A ring without labels as a line, with each point at its position.
+  private func ticks(of ring: FigureRing) -> StyledLine {
+    let count = width - 7
+    var line = StyledLine("ring " + glyphs.laneStart, .dim)
+    for column in 0..<count {
+      let point = ring.points.first { min(count - 1, Int($0.position * Double(count))) == column }
+      line.append(point.map { String($0.symbol) } ?? glyphs.rule, point?.role ?? .dim)
     }
     line.append(glyphs.laneEnd, .dim)
     return line

@@ -64,6 +64,15 @@ struct Occupants {
   ) {
     let required = [focused.map { panes[$0] }, Self.transcriptIndex, result, catalog?.index]
       .compactMap(\.self)
+    var all = all
+    if result != nil, previous.result == nil, previous.body == layout.body,
+      let rows = previous.transcripts.first?.rows, rows < layout.body.rows / 2
+    {
+      // A table does not move the prompt.
+      all[Self.transcriptIndex] = FixedForms { [transcript] columns in
+        transcript.forms(columns: columns).map { Form($0.worth, rows: max($0.rows, rows)) }
+      }
+    }
     let request = BoxLayout.Request(
       all, in: layout.body, ranking: required + ranking.filter { $0 != focused }.map { panes[$0] },
       required: Set(required))

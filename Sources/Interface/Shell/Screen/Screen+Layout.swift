@@ -38,7 +38,7 @@ extension Screen {
 
   private func occupants(in layout: ScreenLayout) -> Occupants {
     var text = transcriptOccupant(frame.mode, in: layout)
-    if focusedPane != nil || showsAnswerElsewhere { text.answerRowsMax = 2 }
+    if focusedPane != nil || showsEntryElsewhere { text.entryRowsMax = 2 }
     var occupants = Occupants(text)
     let own = slots.indices.map { (name: slots[$0].name, occupant: occupant(ofPane: $0)) }
     if let verdict = frame.verdict {
@@ -74,7 +74,7 @@ extension Screen {
     return FixedForms { [size] in $0 < size.columns ? [] : pane.forms(columns: $0) }
   }
 
-  /// The panes that a lesson or a tour is about, those that the last step has changed, and the rest.
+  /// The panes that a lesson or a tour is about, those that the last step changed, and the rest.
   private var paneRanking: [Int] {
     let subjects = playedScript?.subjects ?? []
     func rank(_ index: Int) -> Int {
@@ -114,7 +114,7 @@ extension Screen {
     case .playback:
       widths = [columns * 3 / 10]
       text.textRows.history = 3
-      text.answerRowsMax = 2
+      text.entryRowsMax = 2
     case .sessions(let count):
       widths = [count > 2 ? columns * 2 / 3 : columns * 11 / 20]
       text.sessionCount = count
@@ -134,7 +134,7 @@ extension Screen {
 
   /// Whether the last lines of the answer suffice. A picture shows the events that a cluster's
   /// commands list, and the grid a long result.
-  private var showsAnswerElsewhere: Bool {
+  private var showsEntryElsewhere: Bool {
     let isInPane = transcript.runsClusterCommand && (showsNodeStates || showsLoad) && !showsRequests
     let isInGrid = frame.mode == .data ? transcript.showsStatement : previewsResult
     return isInPane && frame.mode != .lesson || isInGrid

@@ -20,7 +20,7 @@ struct TranscriptOccupant: Occupant {
   /// The lines between the last answer and the prompt.
   var footer: [String] = []
   /// Set if the answer's last lines suffice, because a pane shows it or has the focus.
-  var answerRowsMax: Int?
+  var entryRowsMax: Int?
   /// The least rows of its point and of its context, and the most that older lines get.
   var textRows = (point: 1, context: 3, history: 8)
 
@@ -28,17 +28,17 @@ struct TranscriptOccupant: Occupant {
     let width = Area(rows: 0, columns: columns / sessionCount).inner.columns
     guard width == fixedColumns ?? width else { return [] }
     let whole = scrollback.entryRowCount(columns: width)
-    var answer = whole
-    if let answerRowsMax {
-      answer = min(answer, answerRowsMax)
+    var entry = whole
+    if let entryRowsMax {
+      entry = min(entry, entryRowsMax)
     } else if let least = scrollback.entryFigureColumns, width < fullColumns, sessionCount == 1,
       fixedColumns == nil
     {
       let best = scrollback.entryRowCount(columns: fullColumns)
-      guard width >= least, answer <= best * 4 / 3 + 2 else { return [] }
+      guard width >= least, entry <= best * 4 / 3 + 2 else { return [] }
     }
     let below = promptRowCount + Canvas.rowCount(ofColored: footer, columns: width)
-    let point = max(textRows.point, answer + below)
+    let point = max(textRows.point, entry + below)
     let history = scrollback.rowCount(columns: width, countMax: textRows.history) + below
     let context = max(point, textRows.context)
     let usable = max(context, whole + below, min(textRows.history, history + Self.reserveRows))

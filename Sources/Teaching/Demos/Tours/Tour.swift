@@ -136,7 +136,8 @@ package struct Tour: Sendable {
       #"\topology cluster nodes=4 tokens=1"#,
       "CREATE KEYSPACE IF NOT EXISTS tour WITH replication = "
         + "{'class': 'SimpleStrategy', 'replication_factor': 3};",
-      "CREATE TABLE IF NOT EXISTS tour.cart (id int PRIMARY KEY, qty int) WITH loupe_memtable_rows = 4 "
+      "CREATE TABLE IF NOT EXISTS tour.cart (id int PRIMARY KEY, qty int) "
+        + "WITH loupe_memtable_rows = 4 "
         + "AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 2};",
       #"\panes ring wal memtable"#, "CONSISTENCY QUORUM;",
     ],

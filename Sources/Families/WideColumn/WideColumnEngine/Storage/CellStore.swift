@@ -174,7 +174,7 @@ final class CellStore {
       try tree.apply(part, position: position)
       tree.metrics.noteWrite(part.changes)
     }
-    // The mutation stands even if this fails. The table's next write retries, and reports the error.
+    // The mutation stands even if this fails. The next write retries, and reports the error.
     for part in mutation.parts { try? trees[part.table]?.flushIfRowsAreFull() }
   }
 
