@@ -7,9 +7,9 @@ import EngineAPI
 /// node must therefore use one instance for all of its writes, syncs and crashes.
 ///
 /// Invariants:
-/// 1. ``crash()`` truncates each file to its last synced size and removes files whose names were
-///    never synced. Overwrites, renames and removals remain, as on the real disk.
-/// 2. ``crash()`` never touches synced data, so the process can be killed at any point of it.
+/// 1. ``crash()`` gives each file its last synced contents and removes files whose names were never
+///    synced. Truncations, renames and removals remain, as on the real disk.
+/// 2. ``crash()`` never destroys synced data, so the process can be killed at any point of it.
 package final class FolderDisk: Disk {
   private let disk: any Disk
   private let prefix: String
@@ -116,6 +116,9 @@ package final class FolderDisk: Disk {
         try remove(name)
       } else if !state.isSynced {
         let file = try open(name, create: false)
+        for (offset, bytes) in exchange(&state.overwritten, with: []).reversed() {
+          try disk.open(prefix + name, create: false).write(bytes, at: offset)
+        }
         try file.truncate(toSizeBytes: state.syncedSizeBytes)
         try file.sync()
       }
@@ -127,6 +130,9 @@ package final class FolderDisk: Disk {
     var image = try image()
     for (name, state) in states {
       if state.isNameSynced {
+        for (offset, bytes) in state.overwritten.reversed() {
+          bytes.withUnsafeBytes { image.files[name]?.write($0, at: offset) }
+        }
         image.files[name]?.resize(to: state.syncedSizeBytes)
       } else {
         image.files[name] = nil
@@ -142,6 +148,8 @@ private final class SyncState {
   var isNameSynced = true
   /// Whether the file has no writes since its last sync.
   var isSynced = true
+  /// The synced bytes that those writes have replaced, as in a recycled segment of a log.
+  var overwritten: [(offset: Int, bytes: [UInt8])] = []
 }
 
 private final class TrackedFile: DiskFile {
@@ -163,6 +171,9 @@ private final class TrackedFile: DiskFile {
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError) {
     try disk.expectAttached(.write, name)
     try disk.requireSpace(toGrow: file, named: name, to: offset + bytes.count)
+    if case let count = min(bytes.count, state.syncedSizeBytes - offset), count > 0 {
+      state.overwritten.append((offset, try file.read(at: offset, count: count)))
+    }
     state.isSynced = false
     try file.write(bytes, at: offset)
   }
@@ -182,6 +193,6 @@ private final class TrackedFile: DiskFile {
     }
     state.syncedSizeBytes = try file.sizeBytes
     if !state.isSynced { disk.didSync?() }
-    state.isSynced = true
+    (state.isSynced, state.overwritten) = (true, [])
   }
 }

@@ -123,6 +123,20 @@ import Testing
     #expect(["a", "c"].map { bench.run("GET \($0)") } == ["1", "4"])
   }
 
+  @Test func `a node crash undoes unsynced overwrites`() throws {
+    let node = FolderDisk("n1.", of: MemoryDisk())
+    let file = try node.open("recycled", create: true)
+    try file.write([0, 0, 0], at: 0)
+    try file.sync()
+    try node.syncNames()
+    try file.write([1, 2], at: 1)
+    try file.write([3, 4], at: 2)
+    let predicted = try #require(try node.imageAfterCrash().files["recycled"])
+    try node.crash()
+    #expect(try node.open("recycled", create: false).read(at: 0, count: 9) == [0, 0, 0])
+    #expect(predicted.read(at: 0, count: predicted.count) == [0, 0, 0])
+  }
+
   @Test func `a node crash affects only that node's unsynced data`() throws {
     let disk = FaultyDisk(MemoryDisk())
     let (node, other) = (FolderDisk("n1.", of: disk), FolderDisk("n2.", of: disk))
