@@ -47,6 +47,20 @@ struct WorkloadTests {
     (["kv"], "set", [#"\crash"#], "lost write ?"),
     (["kv"], "counter", [#"\crash"#], "lost write ?"),
     (["kv"], "keys=2", [#"\crash"#], "lost write ✓ lost write"),
+    (
+      ["doc", #"\topology replicaset async election_timeout=1s"#], "keys=1 reads=replicas set",
+      [split, #"\advance 3s"#, #"\heal"#, #"\advance 2s"#, #"\slow n1 300ms"#, #"\advance 2s"#],
+      "lost write stale read"
+    ),
+    (
+      ["kv", #"\topology quorum r=3 w=3 sloppy=off"#, #"\slow n2 200ms"#], "keys=1 counter",
+      [#"\advance 1s"#], "lost update ?"
+    ),
+    // A standby that never catches up does not hide the data on the primary.
+    (
+      ["sql", #"\topology patroni async"#], "keys=1 reads=replicas counter",
+      ["sql@n2 SELECT pg_wal_replay_pause();"], "✓ stale read"
+    ),
     // A user's total.
     (["sql", counter], total + "UPDATE c SET v = v + 1;", [], "✓"),
     (["sql", counter], total + read + "UPDATE c SET v = :v + 1;", [], "lost update"),

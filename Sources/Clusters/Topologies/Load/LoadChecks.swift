@@ -8,6 +8,8 @@ package struct LoadChecks: Sendable {
   package struct Entry: Sendable {
     package let definition: LoadDefinition
     package var history: WorkloadHistory
+    /// When it began. Earlier losses do not explain its reads.
+    let firstInterval: Int
   }
 
   package var entries: [Entry] = []
@@ -36,7 +38,7 @@ package struct LoadChecks: Sendable {
 
   /// - Parameter mayReplay: whether the load is alone, and could lose a write without a fault.
   /// - Returns: the index of the load's entry.
-  mutating func add(_ definition: LoadDefinition, mayReplay: Bool) -> Int {
+  mutating func add(_ definition: LoadDefinition, in interval: Int, mayReplay: Bool) -> Int {
     let workload = definition.workload
     custom = mayReplay && workload.model == nil ? CustomRequests(definition) : nil
     let shared = entries.firstIndex {
@@ -49,7 +51,7 @@ package struct LoadChecks: Sendable {
       return shared
     }
     let history = WorkloadHistory(workload, initial: definition.initial)
-    entries.append(Entry(definition: definition, history: history))
+    entries.append(Entry(definition: definition, history: history, firstInterval: interval))
     return entries.count - 1
   }
 
@@ -63,7 +65,10 @@ package struct LoadChecks: Sendable {
 
   /// - Returns: the times of the reads that no longer count as stale.
   mutating func attributeStaleReads() -> [Tick] {
-    entries.indices.flatMap { entries[$0].history.attributeStaleReads(toLosses: losses) }
+    entries.indices.flatMap { index in
+      let own = losses.filter { $0.key >= entries[index].firstInterval }
+      return entries[index].history.attributeStaleReads(toLosses: own)
+    }
   }
 
   private var checked: [WorkloadHistory] {

@@ -129,7 +129,8 @@ package final class LoadRunner: HostedLoad {
       clusterEngine?.resolvesConflicts == true || definition.arrivesInPairs
       || clusterEngine != nil && definition.workload.operations[0].statements.count > 1
     let history = state.checks.add(
-      definition, mayReplay: isAlone && server == nil && (canReplace || state.family.sendsMessages))
+      definition, in: LoadStatistics.interval(of: now + 1),
+      mayReplay: isAlone && server == nil && (canReplace || state.family.sendsMessages))
     let schedule = LoadSchedule(
       definition, history: history, generation: state.statistics.generation, at: now, &state.random)
     state.loads.append(schedule)

@@ -84,7 +84,12 @@ extension LoadFindings {
       return [reads(.staleness, stale), reads(.linearizability, stale, order, dirty, loss)]
     case .counters:
       let repeated = ("repeated write", repeatedWrites, repeatWitness)
-      return (workload.read == nil ? [] : [reads(.staleness, stale)])
+      let isAmbiguous = ledger.hasConflictingWriters && missingWrites == nil && staleReads > 0
+      let obstacle = "only the final read can say whether a low count is stale or lost"
+      let staleness =
+        isAmbiguous
+        ? verdict(.staleness, checkedReads, "read", [], obstacle) : reads(.staleness, stale)
+      return (workload.read == nil ? [] : [staleness])
         + [verdict(.uniqueness, checkedWrites, "write", [repeated], by: .finalRead, unread)]
     case .sets:
       let unknown = ("unknown element", nil as Int?, unknownWitness)

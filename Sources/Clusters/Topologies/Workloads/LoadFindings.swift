@@ -4,6 +4,14 @@ import Simulation
 
 /// What the checks of a workload have found.
 package struct LoadFindings: Equatable, Sendable {
+  /// What is known of the writes that a read has missed.
+  enum Missed: Equatable {
+    /// When the last of them was acknowledged.
+    case newest(Tick)
+    /// A sum shows only how many they are.
+    case count(Int)
+  }
+
   package var checkedReads = 0
   /// The reads that missed a write which had been acknowledged before they began.
   package var staleReads = 0
@@ -52,12 +60,12 @@ package struct LoadFindings: Equatable, Sendable {
   var unknownWitness: String?
 
   mutating func addStaleRead(
-    at start: Tick, age: Tick, missingCount: Int? = nil, _ witness: @autoclosure () -> String
+    at start: Tick, age: Tick, missed: Missed, _ witness: @autoclosure () -> String
   ) {
     staleReads += 1
     if staleReads <= StaleRead.sampleCountMax {
       staleSamples.append(
-        StaleRead(start: start, age: age, missingCount: missingCount, witness: witness()))
+        StaleRead(start: start, age: age, missed: missed, witness: witness()))
     }
     noteOldest(age: age, witness())
   }
@@ -73,13 +81,20 @@ package struct LoadFindings: Equatable, Sendable {
   /// - Returns: when those reads began.
   mutating func attribute(toLosses losses: [Int: Int]) -> [Tick] {
     let intervals = Set(losses.keys).union(lossTimes.map(LoadStatistics.interval))
-    guard !intervals.isEmpty, staleReads == staleSamples.count else { return [] }
+    guard !intervals.isEmpty || missingFromSums > 0, staleReads == staleSamples.count else {
+      return []
+    }
+    // Nothing shows when one increment replaced another.
+    let replacedCount = missingFromSums > losses.values.reduce(0, +) ? missingFromSums : 0
     var times: [Tick] = []
     staleSamples.removeAll { read in
       let now = LoadStatistics.interval(of: read.start)
       let isExplained =
-        read.missingCount.map { $0 <= losses.reduce(0) { $0 + ($1.key <= now ? $1.value : 0) } }
-        ?? intervals.contains(LoadStatistics.interval(of: read.start - read.age))
+        switch read.missed {
+        case .count(let count):
+          count <= max(replacedCount, losses.reduce(0) { $0 + ($1.key <= now ? $1.value : 0) })
+        case .newest(let time): intervals.contains(LoadStatistics.interval(of: time))
+        }
       if isExplained { times.append(read.start) }
       return isExplained
     }
@@ -156,8 +171,7 @@ private struct StaleRead: Equatable, Sendable {
   let start: Tick
   /// The time since that write was acknowledged.
   let age: Tick
-  /// For a sum, which does not show the writes that it lacks: how many they are.
-  let missingCount: Int?
+  let missed: LoadFindings.Missed
   let witness: String
 }
 

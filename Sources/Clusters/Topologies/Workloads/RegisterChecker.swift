@@ -66,7 +66,8 @@ struct RegisterChecker: WorkloadChecker {
     if let newer = missed(in: acknowledged) {
       let reason =
         "the write of \(newer.value) had been acknowledged at \(Ticks.clockText(newer.time))"
-      findings.addStaleRead(at: read.start, age: read.start - newer.time, witness(reason))
+      findings.addStaleRead(
+        at: read.start, age: read.start - newer.time, missed: .newest(newer.time), witness(reason))
       guard let seen = newestRead[key], seen.time < read.start,
         versions.allSatisfy({ writes[$0].map { $0.acknowledgment ?? .max } ?? .min < seen.start })
       else { return }

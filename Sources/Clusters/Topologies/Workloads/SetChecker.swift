@@ -45,12 +45,12 @@ struct SetChecker: WorkloadChecker {
     let found = elements(read.numbers.values, of: key, in: read.readText, &findings)
     for value in found where writes[value]?.firstRead == nil { writes[value]?.firstRead = time }
     findings.checkedReads += 1
-    let missed = acknowledged[key]?.first { $0.time < read.start && !found.contains($0.value) }
-    guard let missed else { return }
+    let missed = acknowledged[key]?.filter { $0.time < read.start && !found.contains($0.value) }
+    guard let oldest = missed?.first, let newest = missed?.last else { return }
     findings.addStaleRead(
-      at: read.start, age: read.start - missed.time,
-      "\(read.readText) missed \(missed.value), which had been acknowledged at "
-        + Ticks.clockText(missed.time))
+      at: read.start, age: read.start - oldest.time, missed: .newest(newest.time),
+      "\(read.readText) missed \(newest.value), which had been acknowledged at "
+        + Ticks.clockText(newest.time))
   }
 
   func finalRead(by readers: [(Int) -> ReadNumbers?], _ findings: inout LoadFindings) -> FinalCount?

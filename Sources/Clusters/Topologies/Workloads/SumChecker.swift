@@ -92,7 +92,7 @@ struct SumChecker: WorkloadChecker {
     // Some acknowledgment since this one is missing from the value.
     let oldest = own.times[own.times.count - min(own.times.count, max(1, own.lowest &- value))]
     findings.addStaleRead(
-      at: read.start, age: read.start - oldest, missingCount: due &- value,
+      at: read.start, age: read.start - oldest, missed: .count(due &- value),
       "\(read.readText) returned \(value), although acknowledged increments had raised it to \(due)"
     )
   }

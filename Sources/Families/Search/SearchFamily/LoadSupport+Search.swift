@@ -11,6 +11,7 @@ extension LoadSupport {
         "GET /load_sets/_search?q=set::key&size=10000&allow_partial_search_results=false",
       ], format: .field("n"))
     set.listedCountMax = 10_000
+    set.note = "Each read refreshes the index first. A plain search would miss the newest writes."
     var support = LoadSupport([
       .register: .register(
         schema: [index("load_items")], write: #"PUT /load_items/_doc/:key {"n": :n}"#,

@@ -15,12 +15,13 @@ final class FinalRead {
   /// The copy replays the load's requests, which must not hold up a view of a long, running load.
   private static let runningRequestCountMax = 20_000
   private static let session = "(final read)"
-  private static let unsettledReason = "the cluster did not settle after healing"
+  static let unsettledReason = "the cluster did not settle after healing"
 
   let healed: Workbench
   private let family: Int
   private var sessionCount = 0
-  private var isSettled = true
+  /// A cluster that is still catching up can prove that a write is there, but not that it is lost.
+  private(set) var isSettled = true
 
   init(after workbench: Workbench, on target: Target) throws(EngineError) {
     healed = target == .copy ? try workbench.copied() : workbench
@@ -32,9 +33,7 @@ final class FinalRead {
       _ = try? healed.clusters.run(.fault(fault), in: try healed.engines.host(family))
     }
     settle()
-    // A cluster that is still catching up could look as if it had lost writes.
     if !isSettled { wait(milliseconds: 60_000) }
-    guard isSettled else { throw .usage(Self.unsettledReason) }
     (healed.engines.currentEngine as? ClusterEngine)?.repairReplicas()
   }
 
@@ -62,6 +61,9 @@ final class FinalRead {
         let read = try? FinalRead(after: workbench, on: target)
       {
         checks.replayed = replay.count(in: read)
+        if !read.isSettled, checks.replayed?.missingCount ?? 0 > 0 {
+          (checks.replayed, checks.unreadReason) = (nil, unsettledReason)
+        }
         lostCount = read.healed.loads.viewModel()?.lost ?? 0
       }
     } else if checks.entries.contains(where: { mayHaveForeignTotal($0.definition, in: workbench) })
@@ -71,7 +73,13 @@ final class FinalRead {
       checks.unreadReason = "the final read failed"
       do {
         let read = try FinalRead(after: workbench, on: target)
-        for index in checks.entries.indices { read.complete(&checks.entries[index]) }
+        var entries = checks.entries
+        for index in entries.indices { read.complete(&entries[index]) }
+        if read.isSettled || entries.allSatisfy({ $0.history.findings.missingWrites ?? 0 == 0 }) {
+          checks.entries = entries
+        } else {
+          checks.unreadReason = unsettledReason
+        }
         lostCount = read.healed.loads.viewModel()?.lost ?? 0
       } catch { checks.unreadReason = error.message }
     }

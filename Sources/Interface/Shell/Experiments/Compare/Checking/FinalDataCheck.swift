@@ -81,7 +81,9 @@ struct FinalDataCheck {
           continue
         }
         let final = transaction(text, returning: value, on: read.healed)
-        if try !base.run(final).isEmpty { try explain(final, by: writes, order: order) }
+        if try base.run(final).isEmpty { continue }
+        guard read.isSettled else { throw .usage(FinalRead.unsettledReason) }
+        try explain(final, by: writes, order: order)
       }
     } catch { obstacle = error.message }
   }
