@@ -58,10 +58,9 @@ extension ShakeProfile {
     {
       lossReason = "with \(concern), a write that no majority has is lost in a crash or a rollback"
     }
-    if level != "linearizable" || lossReason != nil {
-      staleReason =
-        lossReason ?? "a \(level) read can run on a secondary, or on a primary that was replaced"
-    }
+    staleReason =
+      level == "linearizable"
+      ? lossReason : "a \(level) read can run on a secondary, or on a primary that was replaced"
   }
 }
 
