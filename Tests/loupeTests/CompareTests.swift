@@ -115,6 +115,16 @@ import Testing
         + "sql/A UPDATE t SET v = 11; / sql/B UPDATE t SET v = 11; / sql/A COMMIT; / sql/B COMMIT;",
       "lost update", "yes"),
     Case(
+      "a delete that finds its row changed", "sql",
+      levels + "INSERT INTO t VALUES (8, 8), (9, 9); / sql/A BEGIN; / "
+        + "sql/A UPDATE t SET v = v + 1 WHERE id > 7; / sql/B DELETE FROM t WHERE v = 9; / "
+        + "sql/A COMMIT; / SELECT * FROM t;", "serialization anomaly", "yes"),
+    Case(
+      "a message that a stopped node had", "queue",
+      "\\compare \"cluster; queue.declare j durable\" vs \"cluster; queue.declare j durable "
+        + "x-queue-type=quorum\" / publish j one persistent / \\stop n1 / \\start n1 / "
+        + "\\advance 10s / get j", "missing message", "yes"),
+    Case(
       "a changed row", "sql",
       levels + "\\session A / BEGIN; / SELECT v FROM t; / sql/B UPDATE t SET v = 12; / "
         + "SELECT v FROM t; / COMMIT;", "non-repeatable read", "yes"),
@@ -266,6 +276,19 @@ import Testing
       "\\compare default vs \"quorum r=1 w=1\" / \\slow n3 300ms / \\load 20/s keys=1 / \\advance 2s",
       ["stale reads", "non-monotonic"]
     ),
+    (
+      "doc",
+      "\\compare \"replicaset w:1\" vs \"replicaset w:majority\" / \\load 10/s / \\advance 1s / "
+        + "\\load off / \\slow n3 300ms / \\load 20/s keys=1 reads=replicas counter / \\advance 1s",
+      ["stale reads  ✗"]
+    ),
+    (
+      "doc",
+      "\\compare \"replicaset w:1; readConcern:local\" vs \"replicaset w:1; readConcern:majority\" / "
+        + "\\partition n1 / doc/A db.t.insertOne({}) / doc/B db.t.countDocuments() / \\advance 15s",
+      ["each side lost 1 write; the results of step 3 differ"]
+    ),
+    ("kv", clusters + "sql SELECT 1;", ["no side of this comparison runs sql"]),
     ("kv", "\\load 5/s / \\compare raft vs default", ["Your load does not run here"]),
     ("doc", rollback, ["doc replicaset", "✗ 1 lost write (step 2)", "✓ none"]),
     (

@@ -138,6 +138,8 @@ package struct Anomaly: Equatable, Sendable {
   package static let staleRead = "stale read"
   package static let dirtyRead = "dirty read"
   package static let nonMonotonicRead = "non-monotonic read"
+  package static let missingMessage = "missing message"
+  package static let serialization = "serialization anomaly"
   package static let deadlock = "deadlock"
 }
 

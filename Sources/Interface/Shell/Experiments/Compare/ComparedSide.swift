@@ -186,6 +186,7 @@ final class ComparedSide {
       transactions: transactions, check: check, lostTimes: lostWrites.times(in: history, workbench),
       writeTimes: Set(writes.map(\.time)),
       isLedgerExact: !merges && !lostWrites.mayMissLosses(in: history, workbench),
+      hasMessages: workbench.current.family?.sendsMessages == true,
       obstacle: end < .max ? "a load may have changed the same data" : nil)
   }
 

@@ -81,12 +81,15 @@ final class Comparison: RoutingMode, SittingReader {
 
   /// For each side, whether it runs a line in the language of the addressed family.
   func recipients() throws(EngineError) -> [Bool] {
-    let flags = sides.map { !isMixed || $0.family == address.family }
+    let flags = sides.map { $0.family == address.family }
     guard flags.contains(true) else {
       let names = workbench.familyNames
       throw .usage(
         "no side of this comparison runs \(names[address.family])",
-        hint: "Begin the line with a side's family, such as `\(names[sides[0].family])`.")
+        hint: isMixed
+          ? "Begin the line with a side's family, such as `\(names[sides[0].family])`."
+          : "Its settings are \(names[sides[0].family])'s. Type \\compare off, and then "
+            + "`\(names[address.family])`, before you compare again.")
     }
     return flags
   }

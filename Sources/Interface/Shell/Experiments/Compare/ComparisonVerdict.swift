@@ -164,7 +164,10 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
         hasCluster || metrics.load != nil
           || all.contains { $0.judgment(of: guarantee)?.isViolated == true }
       // The line on linearizability already counts the stale reads of a register.
-      case .staleness: metrics.load?.verdicts.contains { $0.guarantee == .linearizability } != true
+      case .staleness:
+        metrics.load?.verdicts.contains { $0.guarantee == .linearizability } != true
+          || judgment(of: .staleness)?.isViolated == true
+            && judgment(of: .linearizability)?.isViolated == false
       default: true
       }
     }

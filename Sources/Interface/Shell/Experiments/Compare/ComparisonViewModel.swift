@@ -136,7 +136,13 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     }
     if !settingNotices.isEmpty { caveats.append("a setting has a notice") }
     let conclusion = Conclusion(settings: settings, verdicts: verdicts)
-    if let text = conclusion.text(caveats: hasLoad ? caveats : []) {
+    // Without a load, the differing results are the news only if the verdicts are alike.
+    let isTie = verdicts.allSatisfy {
+      $0.anomalies.map(\.name) == verdicts[0].anomalies.map(\.name)
+    }
+    let hasAnomaly = verdicts.contains { !$0.anomalies.isEmpty }
+    let difference = isTie && hasAnomaly && differingStep != nil ? [caveats[0]] : []
+    if let text = conclusion.text(caveats: hasLoad ? caveats : difference) {
       return Claim(text, .observation)
     }
     if hasLoad, verdicts.allSatisfy({ $0.metrics.load?.acknowledged ?? 0 > 0 }) {

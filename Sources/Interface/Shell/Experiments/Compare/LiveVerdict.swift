@@ -102,9 +102,10 @@ struct LiveVerdict {
     guard judgment.reason != nil else { return judgment.text(pass: kind.row.pass) }
     let isAfterLoss =
       kind == .staleness && verdict.metrics.load?.findings?.readsOfLostWrites ?? 0 > 0
+    let pending = kind == .durability && model.hasLoad ? "left to the final check" : "not checked"
     let words =
       kind == .durability && verdict.hasSurvivedFaults
-      ? "none so far" : isAfterLoss ? "only of lost writes" : "not checked"
+      ? "none so far" : isAfterLoss ? "only of lost writes" : pending
     return "\(judgment.mark) \(words, .warning)"
   }
 

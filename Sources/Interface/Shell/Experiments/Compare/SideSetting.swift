@@ -39,7 +39,7 @@ struct SideSetting {
     return settings
   }
 
-  /// The only family that knows all settings by name, if the current one knows none.
+  /// The family that knows the most settings by name, if the current one knows none.
   static func otherFamily(having texts: [String], in workbench: Workbench) -> Int? {
     func isKnown(_ text: String, in index: Int) -> Bool {
       // `quorum` is a topology, and `QUORUM` a consistency level.
@@ -49,9 +49,8 @@ struct SideSetting {
     let named = texts.filter { $0 != "default" }
     guard !named.isEmpty, !named.contains(where: { isKnown($0, in: workbench.current.familyIndex) })
     else { return nil }
-    let owners = workbench.families.indices.filter { index in
-      named.allSatisfy { isKnown($0, in: index) }
-    }
+    let counts = workbench.families.indices.map { index in named.count { isKnown($0, in: index) } }
+    let owners = counts.indices.filter { counts[$0] > 0 && counts[$0] == counts.max() }
     return owners.count == 1 ? owners[0] : nil
   }
 

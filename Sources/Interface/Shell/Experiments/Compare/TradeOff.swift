@@ -12,6 +12,8 @@ struct TradeOff {
   private let all: [SideMetrics]
   private var gains: [String] = []
   private var costs: [String] = []
+  /// The costs that every side has, if other anomalies set the sides apart.
+  private var commonCosts: [String] = []
   let anomalyCount: Int
 
   init(_ verdict: ComparisonVerdict, among verdicts: [ComparisonVerdict]) {
@@ -34,6 +36,8 @@ struct TradeOff {
   /// Such as `had faster writes, but lost 3 writes`; nil if the side does not stand out.
   /// - Parameter countMax: the most gains, and the most costs; 0 for only one of either.
   func text(countMax: Int) -> String? {
+    // On one side alone, a common cost would read like a difference.
+    let costs = countMax > 1 ? costs : costs.filter { !commonCosts.contains($0) }
     let parts = [gains, costs].filter { !$0.isEmpty }.suffix(countMax == 0 ? 1 : 2)
     let clauses = parts.map { all in
       let kept = Array(all.prefix(max(1, countMax)))
@@ -55,6 +59,9 @@ struct TradeOff {
     }
     let found = verdict.anomalies
     costs = (found.filter { !isCommon($0) } + found.filter(isCommon)).map(Self.clause)
+    if !all.flatMap(\.anomalies).allSatisfy(isCommon) {
+      commonCosts = found.filter(isCommon).map(Self.clause)
+    }
     // A side has avoided an anomaly only if the same guarantee was checked there.
     let avoided = all.flatMap(\.rows).filter { row in
       row.judgment.isViolated && verdict.judgment(of: row.guarantee)?.evidence != nil

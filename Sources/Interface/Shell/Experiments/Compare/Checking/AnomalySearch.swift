@@ -47,7 +47,7 @@ struct AnomalySearch {
       context.matched.contains(deadEnd.operation.time)
     else { return nil }
     return Anomaly(
-      name: "serialization anomaly",
+      name: Experiments.Anomaly.serialization,
       explanation: "no serial order of these transactions gives all of their results",
       witness: concurrent, step: deadEnd.operation.step)
   }

@@ -19,6 +19,8 @@ struct TypedFindings {
   let writeTimes: Set<Int>
   /// Whether the logs show every loss. They do not where one write can discard another.
   let isLedgerExact: Bool
+  /// Whether reads consume messages.
+  let hasMessages: Bool
   /// Why no pass can be given, such as a load that changes the same data.
   var obstacle: String?
   var final: FinalDataCheck?
@@ -30,8 +32,7 @@ struct TypedFindings {
 
   /// The writes that are known to be the lost ones, in order.
   var lost: [RecordedTransaction] {
-    let missing = final?.isAmbiguous == false ? final?.missing.values.map(\.self) : nil
-    return (destroyed + (missing ?? [])).sorted { $0.start < $1.start }
+    (destroyed + (final?.isAmbiguous == false ? missing : [])).sorted { $0.start < $1.start }
   }
 
   var hasWrites: Bool { !writes.isEmpty }
@@ -53,8 +54,8 @@ struct TypedFindings {
       found.contains { $0.missedWrite?.start == write.start }
     }
     for write in lost where !isListed(write) { found.append(loss(of: write)) }
-    if let count = final?.missing.count, count > 0, final?.isAmbiguous == true {
-      let explanation = "the healed data lacks \(counted(count, "acknowledged write"))"
+    if !missing.isEmpty, final?.isAmbiguous == true {
+      let explanation = "the healed data lacks \(counted(missing.count, "acknowledged write"))"
       found.append(
         Found(
           name: Anomaly.lostWrite, explanation: explanation, witness: [], step: 0,
@@ -75,7 +76,7 @@ struct TypedFindings {
     for found in anomalies where found.isAboutIsolation == isAboutIsolation {
       evidence.report(Anomaly(found.name, witness: found.explanation))
     }
-    return evidence.conclude()
+    return evidence.conclude(ifEmpty: "nothing has committed")
   }
 
   var durability: Judgment {
@@ -83,7 +84,7 @@ struct TypedFindings {
     evidence.examine(writes.count)
     let gap = isLedgerExact ? nil : obstacle ?? finalObstacle
     if let gap, !writes.isEmpty { evidence.withhold(because: gap) }
-    let (all, count) = (anomalies, destroyed.count + (final?.missing.count ?? 0))
+    let (all, count) = (anomalies, destroyed.count + missing.count)
     if let first = all.first(where: { $0.name == Anomaly.lostWrite }), count > 0 {
       evidence.report(
         Anomaly(first.name, count: count, isCountExact: gap == nil, witness: first.explanation))
@@ -109,6 +110,18 @@ struct TypedFindings {
     return acknowledged.filter { $0.contains(anyOf: writeTimes) || starts.contains($0.start) }
   }
 
+  /// The writes that the healed data lacks.
+  private var missing: [RecordedTransaction] {
+    final?.missing.values.filter { rivals(of: $0).isEmpty } ?? []
+  }
+
+  /// The transactions because of which a statement may have changed nothing, as when read committed
+  /// rechecks a row that one of them had locked.
+  private func rivals(of write: RecordedTransaction) -> [RecordedTransaction] {
+    guard !write.contains(anyOf: writeTimes) else { return [] }
+    return acknowledged.filter { $0.isExplicit && $0.start != write.start && $0.overlaps(write) }
+  }
+
   private var rolledBack: [RecordedTransaction] {
     check.order.filter { $0.status == .indeterminate && $0.contains(anyOf: lostTimes) }
       + (final?.rolledBack ?? [])
@@ -131,8 +144,24 @@ struct TypedFindings {
     if rolledBack.contains(where: { $0.start == write.start }), found.witness.count > 2 {
       return dirtyRead(of: write, witness: found.witness)
     }
-    guard lost.contains(where: { $0.start == write.start }) else { return found }
     var found = found
+    let writers = Set(check.writers.map(\.start))
+    for idle in found.witness where writers.contains(idle.start) && !rivals(of: idle).isEmpty {
+      return Found(
+        name: Anomaly.serialization,
+        explanation:
+          "step \(idle.last.step) changed nothing, and no serial order gives the result of step "
+          + "\(found.step)",
+        witness: rivals(of: idle) + found.witness.filter { $0.start >= idle.start },
+        step: found.step, times: found.times)
+    }
+    guard lost.contains(where: { $0.start == write.start }) else {
+      // Such a read cannot be repeated, so nothing shows whether the message is late or lost.
+      if hasMessages, !isLedgerExact, found.name == Anomaly.staleRead {
+        found.name = Anomaly.missingMessage
+      }
+      return found
+    }
     found.name = Anomaly.lostWrite
     if !write.contains(anyOf: lostTimes) {
       found.explanation += ", and a final read still misses it"
