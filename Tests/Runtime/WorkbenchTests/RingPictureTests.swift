@@ -21,7 +21,9 @@ struct RingPictureTests {
 
   /// The angle of each label around the drawn circle, and of `◆`, clockwise from the top.
   private func angles(in picture: String) throws -> [String: Double] {
-    let lines = picture.split(separator: "\n").dropFirst().prefix { $0.hasPrefix("  ") }.map { Array($0.prefix(26)) }
+    let lines = picture.split(separator: "\n").dropFirst().prefix { $0.hasPrefix("  ") }.map {
+      Array($0.prefix(26))
+    }
     let dots = lines.indices.flatMap { y in
       lines[y].indices.filter { ("\u{2801}"..."\u{28FF}").contains(lines[y][$0]) }.map {
         (x: $0, y: y)
@@ -115,6 +117,23 @@ struct RingPictureTests {
     }
     let rows = run(#"\advance 5s"#, "CONSISTENCY ALL;", "SELECT id FROM k.t;")
     #expect(rows.contains("1") && !rows.contains("2"), "\(rows)")
+  }
+
+  @Test func `a power failure also loses the unsynced records of a recycled segment`() {
+    start("tokens=1")
+    for value in 1...2 { run("UPDATE k.t SET v = \(value) WHERE id = 1;", #"\flush"#) }
+    run("UPDATE k.t SET v = 3 WHERE id = 1;", #"\stop n1 power"#, #"\start n1"#)
+    let picture = run(#"\view write"#)
+    #expect(picture.contains("lost it") && picture.ranges(of: "+1 v=3").count == 2, "\(picture)")
+  }
+
+  @Test func `an inserted row can be overwritten, and setting a list deletes no row`() {
+    start("tokens=1")
+    run("ALTER TABLE k.t ADD l list<int>;", "INSERT INTO k.t (id, v) VALUES (1, 1);", #"\flush"#)
+    let updated = run("UPDATE k.t SET v = 2 WHERE id = 1;", #"\view write"#)
+    #expect(updated.contains("[1✗]"), "\(updated)")
+    let set = run("UPDATE k.t SET l = [3] WHERE id = 2;", #"\view write"#)
+    #expect(set.contains("2 ✝ old l") && !set.contains("✝ row"), "\(set)")
   }
 
   @Test func `a memtable of four rows fills, flushes and compacts within a dozen writes`() {

@@ -9,6 +9,8 @@ public struct FigureGrid: Equatable, Sendable {
     public var text: FigureText
     /// Drawn in the column's margin.
     public var mark: ItemMark?
+    /// Texts for narrower columns, the longest first, where a cut would mislead.
+    public var shorter: [FigureText] = []
 
     public init(_ text: FigureText, mark: ItemMark? = nil) {
       self.text = text
@@ -30,12 +32,12 @@ public struct FigureGrid: Equatable, Sendable {
     }
   }
 
-  public var headings: [FigureText]
+  public var headings: [Line]
   /// For each column, the argument that a key binding receives when it is selected.
   public var items: [String]
   public var sections: [Section]
 
-  public init(headings: [FigureText], items: [String], sections: [Section]) {
+  public init(headings: [Line], items: [String], sections: [Section]) {
     assert(items.count == headings.count && sections.allSatisfy { $0.cells.count == items.count })
     self.headings = headings
     self.items = items

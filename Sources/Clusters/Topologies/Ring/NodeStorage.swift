@@ -5,10 +5,12 @@ package struct NodeStorage: Equatable, Sendable {
     /// Such as `qty=3`.
     let cells: String
     let token: Int64
-    /// Whether newer writes on this node hide all of it.
+    /// Whether newer writes on this node hide all of its values.
     let isOverwritten: Bool
     /// Whether it has a cell of the write that the view follows.
     let hasWrite: Bool
+    /// Whether it has only tombstones.
+    package var isDeletion = false
 
     package init(key: String, cells: String, token: Int64, isOverwritten: Bool, hasWrite: Bool) {
       self.key = key

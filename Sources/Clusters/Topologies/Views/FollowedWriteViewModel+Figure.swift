@@ -43,7 +43,7 @@ extension FollowedWriteViewModel {
     let own = key == nil ? Array(all.prefix(3)) : replicas.map(\.name)
     func form(_ worth: Figure.Worth, _ size: StorageGrid.Size, _ names: [String]) -> Figure.Form {
       let columns = size.listsSSTables ? Self.columns.large : Self.columns.small
-      let ring = columns.ring + (size == .huge ? 8 : 0)
+      let ring = columns.ring + (size == .huge ? 4 : 0)
       return .init(worth, columnsMin: ring + columns.node * names.count, picture(size, of: names))
     }
     return [
@@ -54,7 +54,9 @@ extension FollowedWriteViewModel {
 
   private func picture(_ size: StorageGrid.Size, of names: [String]) -> Figure {
     var ring = ring
-    var lines = ring.walk(isShort: !size.listsSSTables)
+    let columns = size.listsSSTables ? Self.columns.large : Self.columns.small
+    var lines = ring.walk(isShort: !size.listsSSTables, columnsMax: columns.ring - 1)
+    if key == nil { lines = [FigureText("Write a row.", .dim)] }
     if size.listsSSTables, let key {
       ring.storedKeys = storedKeys.filter { $0.token != key.token }
       let names: [FigureText] = [

@@ -94,7 +94,10 @@ struct ReplicaSetsViewModel: ViewModel {
     }
     let lacking = zip(nodes, details).filter { $1.missingCount > 0 }.map(\.0)
     let subject = rows.count == 1 ? recent : "\(missingCount) of \(recent)"
-    let words = "\(subject) \(missingCount == 1 ? "is" : "are") missing on \(lacking.inProse)"
+    let isUneven = details.contains { (1..<missingCount).contains($0.missingCount) }
+    let words =
+      "\(subject) \(missingCount == 1 ? "is" : "are") missing on \(isUneven ? "some of " : "")"
+      + lacking.inProse
     guard isHinted else { return Claim(words, .observation) }
     let starts = zip(nodes, states).filter { $1 != "running" }.map { "\\start \($0.0)" }
     return Claim(

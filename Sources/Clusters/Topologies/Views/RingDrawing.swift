@@ -9,8 +9,8 @@ import EngineAPI
 struct RingDrawing {
   private typealias Mark = (position: Double, token: Int64, node: RingViewModel.Node)
 
-  /// More tokens than this have no labels, and more than that no ticks either.
-  private static let tokenCountMax = (labeled: 10, ticked: 100)
+  /// More tokens have no labels, and still more no ticks, which would cover the circle.
+  private static let tokenCountMax = (labeled: 10, ticked: 20)
   /// A longer run of skipped tokens is abbreviated.
   private static let skipCountMax = 2
 
@@ -136,7 +136,8 @@ struct RingDrawing {
   ///     ◆──●n3──○n3──●n5──●n1──▶
   ///        1st  skip 2nd  3rd
   /// - Parameter isShort: the skipped tokens have no names, and there are no numbers.
-  func walk(isShort: Bool = false) -> [FigureText] {
+  /// - Parameter columnsMax: a longer walk lists only the replicas, and can be wrapped.
+  func walk(isShort: Bool = false, columnsMax: Int = .max) -> [FigureText] {
     let steps = steps
     guard !steps.isEmpty else { return [] }
     let rule = isShort ? "─" : "──"
@@ -153,6 +154,11 @@ struct RingDrawing {
       line.append(text, number == nil ? .dim : mark.node.color)
     }
     line.append(rule + "▶", .dim)
+    guard line.plain.count <= columnsMax else {
+      let nodes = steps.filter { $0.number != nil }.map(\.mark.node)
+      let names = nodes.map { FigureText("●" + $0.name, $0.color) }
+      return [FigureText(joining: [FigureText("◆", .accent)] + names)]
+    }
     return isShort ? [line] : [line, FigureText(numbers, .dim)]
   }
 

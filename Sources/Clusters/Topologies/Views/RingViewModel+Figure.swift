@@ -16,7 +16,7 @@ extension RingViewModel {
     }
     guard let nextOwnership else { return nil }
     return Claim(
-      "a new node would own \(nextOwnership) of the ring",
+      "one more node would own \(nextOwnership) of the ring",
       shownBy: [
         .command("\\join"), .command("\\advance 60s"),
         .inspect(

@@ -18,7 +18,7 @@ struct StorageGrid {
       }
     }
 
-    var circleRows: Int { self == .huge ? 15 : self == .large ? 11 : 7 }
+    var circleRows: Int { self == .huge ? 13 : self == .large ? 11 : 7 }
     /// Whether each row of an SSTable has a line of its own.
     var listsSSTables: Bool { self == .large || self == .huge }
   }
@@ -50,6 +50,10 @@ struct StorageGrid {
     }
     let limit = view.storage.compactMap { $0?.memtableRowCountMax }.first
     let flush = limit.map { "; flushed at \(counted($0, "row"))" } ?? ""
+    let hasTombstone = columns.contains {
+      $0.storage?.memtable.contains(where: \.isDeletion) == true
+    }
+    let legend = hasTombstone ? "; ✝ deletes" : flush
     let (counts, isLong) = (size.lineCounts, size.listsSSTables)
     return FigureGrid(
       headings: columns.map(heading), items: columns.map(\.node.name),
@@ -58,7 +62,7 @@ struct StorageGrid {
           "commit log\(isLong ? ", in order of arrival" : ""): ✓ on disk, · not synced",
           cells: columns.map(log), lineCountMin: counts.log),
         .init(
-          "memtable\(isLong ? ", in memory" : ""): sorted by token\(flush)",
+          "memtable\(isLong ? ", in memory" : ""): sorted by token\(legend)",
           cells: columns.map(memtable), lineCountMin: 1 + counts.memtable),
         .init(
           "SSTables\(isLong ? ", immutable files" : ""): newest first; ✗ is overwritten",
@@ -66,13 +70,17 @@ struct StorageGrid {
       ])
   }
 
-  private func heading(of column: Column) -> FigureText {
+  private func heading(of column: Column) -> Line {
     let node = column.node
     let name = FigureText("\(node.name) \(node.symbol)", node.color)
-    guard node.state == "up" else { return "\(name) \(node.state, node.role)" }
-    guard let key = view.key else { return name }
-    let index = key.replicas.firstIndex { $0.name == node.name }
-    return index.map { "\(name) replica \($0 + 1)" } ?? "\(name) \("not a replica", .dim)"
+    guard node.state == "up" else { return Line("\(name) \(node.state, node.role)") }
+    guard let key = view.key else { return Line(name) }
+    if let index = key.replicas.firstIndex(where: { $0.name == node.name }) {
+      return Line("\(name) replica \(index + 1)")
+    }
+    var line = Line("\(name) \("not a replica", .dim)")
+    line.shorter = ["\(name) \("no replica", .dim)"]
+    return line
   }
 
   private func line(of row: NodeStorage.Row, after prefix: FigureText = "", isDim: Bool = false)
@@ -87,12 +95,20 @@ struct StorageGrid {
   private func keys(of rows: [NodeStorage.Row], after prefix: FigureText = "") -> Line {
     let keys = rows.map { row in
       FigureText(
-        row.key + (row.isOverwritten ? "✗" : ""),
+        row.key + (row.isOverwritten ? "✗" : row.isDeletion ? "✝" : ""),
         row.hasWrite ? .accent : row.isOverwritten ? .dim : .plain)
     }
-    return Line(
-      "\(prefix)[\(FigureText(joining: keys))]",
-      mark: rows.contains(where: \.hasWrite) ? .added : nil)
+    let marked = rows.firstIndex(where: \.hasWrite)
+    func text(count: Int) -> FigureText {
+      let end = max(count, (marked ?? 0) + 1)
+      let (before, after): ([FigureText], [FigureText]) = (
+        end > count ? ["…"] : [], end < keys.count ? ["…"] : []
+      )
+      return "\(prefix)[\(FigureText(joining: before + keys[end - count..<end] + after))]"
+    }
+    var line = Line(text(count: keys.count), mark: marked == nil ? nil : .added)
+    line.shorter = (1..<min(keys.count, 12)).reversed().map(text)
+    return line
   }
 
   /// At most `count` lines, with the marked one, and `…` in place of the others.
@@ -123,13 +139,17 @@ struct StorageGrid {
     if !replica.hasWrite, !replica.hintHolders.isEmpty {
       return FigureText("hint on \(replica.hintHolders.inProse)", .warning)
     }
+    let isListed = column.storage?.records.contains(where: \.row.hasWrite) == true
     switch replica.log {
     case .lost: return FigureText("✗ lost it", .bad)
     case .absent where replica.hasWrite: return nil
     case .absent:
-      return view.isAcknowledged == nil ? nil : FigureText("missed it", .warning)
+      guard view.isAcknowledged != nil else { return nil }
+      return FigureText(view.isRecent ? "not here yet" : "missed it", .warning)
     case .discarded: return FigureText("truncated", .dim)
-    case .synced where column.storage == nil: return FigureText("✓ has it", .good)
+    // The node is stopped, or newer records have pushed the write's out of the list.
+    case .synced where !isListed: return FigureText("✓ has it", .good)
+    case .unsynced where !isListed: return FigureText("· has it", .warning)
     case .synced where column.merge != nil && size.listsSSTables:
       return FigureText("▲ no longer needed", .dim)
     case .synced, .unsynced:
@@ -182,7 +202,8 @@ struct StorageGrid {
     }
     if let merge = storage.lastMerge, !merge.inputs.isEmpty, lines.count < count {
       let inputs = merge.inputs.map { "#\($0)" }.joined(separator: " ")
-      lines.append(Line(FigureText("merged \(inputs)", .warning)))
+      let verb = merge.inputs.count == 1 ? "rewrote" : "merged"
+      lines.append(Line(FigureText("\(verb) \(inputs)", .warning)))
     }
     return lines
   }

@@ -31,7 +31,7 @@ extension FigureRenderer {
   func lines(of grid: FigureGrid) -> [StyledLine] {
     guard !grid.headings.isEmpty else { return [] }
     let pitch = max(4, width / grid.headings.count)
-    var lines = [line(of: grid.headings.map { FigureGrid.Line($0) }, pitch: pitch)]
+    var lines = [line(of: grid.headings, pitch: pitch)]
     let parts = grid.items.indices.map { index in
       StyledLine.Row(
         headings: [], cells: [grid.items[index]], item: grid.items[index],
@@ -61,17 +61,21 @@ extension FigureRenderer {
       line.append(glyphs.upright, .dim)
       let mark = cell.mark.map { String($0.symbol(usesASCII: glyphs.usesASCII)) }
       line.append(mark ?? " ", cell.mark?.role ?? .plain)
-      line.append(StyledLine(cell.text).fitting(pitch - 2, ellipsis: glyphs.ellipsis))
+      let texts = ([cell.text] + cell.shorter).map { StyledLine($0) }
+      let text = texts.first { $0.columns <= pitch - 2 } ?? texts[texts.count - 1]
+      line.append(text.fitting(pitch - 2, ellipsis: glyphs.ellipsis))
     }
     return line
   }
 
   /// A column's lines, without shortening.
   private func explanation(ofColumn index: Int, in grid: FigureGrid) -> String {
-    let sections = grid.sections.flatMap { section in
-      [section.title] + section.cells[index].map { "  " + StyledLine($0.text).plain }
+    let sections = grid.sections.map { section in
+      let cells = section.cells[index].map { StyledLine($0.text).plain.trimmed }
+      let name = section.title.prefix { $0 != ":" && $0 != "," }
+      return "\(name): \(cells.isEmpty ? "empty" : cells.joined(separator: "; "))"
     }
-    return ([grid.headings[index].plain] + sections).joined(separator: "\n")
+    return ([grid.headings[index].text.plain] + sections).joined(separator: "\n")
   }
 }
 

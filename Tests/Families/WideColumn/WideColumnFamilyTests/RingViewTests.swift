@@ -85,8 +85,10 @@ import WideColumnFamily
     }
     let followed: FollowedWriteViewModel = try view("write", of: bench)
     #expect(followed.replicas.map(\.log.rawValue).joined(separator: " ") == logs)
-    let text = Renderer(Presentation(width: 200)).lines(of: followed.figure()).joined(
-      separator: " ")
+    var figures = [followed.figure()]
+    // The smallest form is a table of the replicas.
+    if case .panel(let panel) = figures[0] { figures.append(panel.forms[0].body) }
+    let text = Renderer(Presentation(width: 200)).lines(of: .stack(figures)).joined(separator: " ")
     #expect(text.split(separator: " ").joined(separator: " ").contains(shown), "\(text)")
     #expect(try prove(followed.claim, on: bench)?.isConfirmed == true)
   }

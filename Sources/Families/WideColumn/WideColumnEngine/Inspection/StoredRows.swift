@@ -12,7 +12,7 @@ package struct StoredRow: Equatable, Sendable {
   package var timestamp = Int64.min
   /// Whether it has only tombstones.
   package var isDeletion = true
-  /// Whether newer writes elsewhere hide all of it.
+  /// Whether newer writes elsewhere hide all of its values.
   package var isOverwritten = false
   /// Whether it has a cell of the write that is followed.
   package var hasWrite = false
@@ -155,36 +155,47 @@ struct StoredRows {
       if entry.timestamp > last.timestamp { newest[newest.count - 1] = entry }
     }
     let ranges = newest.filter(\.isRange)
-    var (rows, lastKey) = ([StoredRow](), [UInt8]?.none)
+    var groups: [(key: [UInt8]?, entries: [Mutation.Change])] = []
     for entry in newest where entry.isRange || !ranges.contains(where: entry.isDeleted) {
-      var offset = 1
-      let columnCount = tree.table.partitionCount
-      guard let partition = PartitionKey(stored: entry.key, columnCount: columnCount, at: &offset)
-      else { continue }
       let key = StoredRow.key(of: entry.key, in: tree.table)
-      if exchange(&lastKey, with: key) != key {
-        let name = entry.isRange ? writer.partitionText(partition) : writer.rowText(of: entry.key)
-        rows.append(StoredRow(row: name, token: partition.token, isOverwritten: true))
-      }
-      add(entry, of: partition, to: &rows[rows.count - 1], isHidden: isHidden)
+      if groups.last?.key != key { groups.append((key, [])) }
+      groups[groups.count - 1].entries.append(entry)
     }
-    return rows
+    return groups.compactMap { row(of: $0.entries, isHidden: isHidden) }
   }
 
-  private func add(
-    _ entry: Mutation.Change, of partition: PartitionKey, to row: inout StoredRow,
-    isHidden: (Mutation.Change) -> Bool
-  ) {
+  private func row(of entries: [Mutation.Change], isHidden: (Mutation.Change) -> Bool) -> StoredRow?
+  {
+    var offset = 1
+    let (key, columnCount) = (entries[0].key, tree.table.partitionCount)
+    guard let partition = PartitionKey(stored: key, columnCount: columnCount, at: &offset) else {
+      return nil
+    }
+    let coversRows = CellLocation(key, tree.table) == nil
+    var row = StoredRow(
+      row: coversRows ? writer.partitionText(partition) : writer.rowText(of: key),
+      token: partition.token)
+    for entry in entries { add(entry, of: partition, to: &row) }
+    // The row marker is not drawn, so it counts only in a row without values.
+    let cells = entries.filter { !$0.isRange }
+    let values = cells.filter { CellLocation($0.key, tree.table)?.columnID != StorageKey.markerID }
+    row.isOverwritten = !cells.isEmpty && (values.isEmpty ? cells : values).allSatisfy(isHidden)
+    return row
+  }
+
+  private func add(_ entry: Mutation.Change, of partition: PartitionKey, to row: inout StoredRow) {
     row.timestamp = max(row.timestamp, entry.timestamp)
     if followed.contains(where: { $0 == (entry.key, entry.timestamp) }) { row.hasWrite = true }
+    let location = CellLocation(entry.key, tree.table)
     switch entry {
     case .delete(let range, _, _):
-      let words = writer.rangeText(range, in: partition).split(separator: " ")
-      row.cells.append("✝ " + words.joined(separator: " "))
-      row.isOverwritten = false
+      // Setting a collection first deletes its elements.
+      let text =
+        location.map { "old " + writer.columnText($0.columnID, path: []) }
+        ?? writer.rangeText(range, in: partition)
+      row.cells.append("✝ " + text.split(separator: " ").joined(separator: " "))
     case .put(_, let cell):
-      guard let location = CellLocation(entry.key, tree.table) else { return }
-      row.isOverwritten = row.isOverwritten && isHidden(entry)
+      guard let location else { return }
       let name = writer.columnText(location.columnID, path: location.path)
       if case .tombstone? = StoredCell.Header(cell)?.kind { return row.cells.append("✝ \(name)") }
       row.isDeletion = false

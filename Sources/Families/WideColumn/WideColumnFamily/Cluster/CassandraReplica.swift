@@ -152,6 +152,7 @@ extension NodeStorage.Row {
     self.init(
       key: row.row, cells: row.text, token: row.token, isOverwritten: row.isOverwritten,
       hasWrite: row.hasWrite)
+    isDeletion = row.isDeletion
   }
 }
 
