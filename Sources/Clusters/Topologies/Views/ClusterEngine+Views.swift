@@ -49,6 +49,12 @@ extension ClusterEngine {
     }
   }
 
+  /// The conclusion that replaces that of a node's own list, if there is one.
+  package func correctedConclusion(of topic: String, arguments: [String]) -> String? {
+    guard model is LogShippingCluster else { return nil }
+    return ((try? viewModel(of: topic, arguments: arguments)) as? EngineLogViewModel)?.claim?.words
+  }
+
   /// - Parameter name: a group's name or its last words; empty for the first group.
   private func raftView(of name: String) throws(EngineError) -> any ViewModel {
     let groups = capabilities.raft?.raftGroups ?? []

@@ -15,7 +15,7 @@ extension MetaCommand {
       ],
       nearMiss: { $0.namesNode ? "`\\stop \($0.first)` crashes one node." : nil }
     ) { arguments throws(EngineError) in
-      try reopening(arguments, cutsPower: true)
+      try Reopening.action(arguments, cutsPower: true)
     },
     MetaCommand(
       name: "restart", group: .engine, syntax: "[FAMILY]",
@@ -24,7 +24,7 @@ extension MetaCommand {
         $0.namesNode ? "`\\stop \($0.first)` and then `\\start \($0.first)` restart one node." : nil
       }
     ) { arguments throws(EngineError) in
-      try reopening(arguments, cutsPower: false)
+      try Reopening.action(arguments, cutsPower: false)
     },
     MetaCommand(
       name: "checkpoint", group: .engine, syntax: "[FAMILY]",
@@ -46,21 +46,6 @@ extension MetaCommand {
       maintenance(.compact(oneStep: arguments.has("step")), of: nil)
     },
   ]
-
-  private static func reopening(_ arguments: CommandArguments, cutsPower: Bool) throws(EngineError)
-    -> Action
-  {
-    let family = try arguments.family()
-    // A correct system keeps every acknowledged write, as it does in a clean restart.
-    let compared = ComparedCommand(
-      reference: "\\restart \(arguments["FAMILY"] ?? "")", closes: .all, cutsPower: cutsPower)
-    return Action(effect: .fault, needs: .oneEngine, subject: .family(family), compared: compared) {
-      context throws(EngineError) in
-      let host = try context.workbench.engines.host(try context.family(family))
-      try cutsPower ? host.crash() : host.restart()
-      return .view(name: "recovery", host.engine.recovery)
-    }
-  }
 
   private static func maintenance(_ work: MaintenanceTask, of family: Int?) -> Action {
     Action(effect: .fault, needs: .oneEngine, subject: .family(family)) {

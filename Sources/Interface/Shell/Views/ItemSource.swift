@@ -1,5 +1,7 @@
 import EngineAPI
+import EngineHost
 import Rendering
+import Topologies
 import Workbench
 
 /// The items of a view at one instant, with the recorder of their engine.
@@ -26,6 +28,10 @@ struct ItemSource {
     guard let list = try engine.itemList(of: view.topic, arguments: arguments) else { return nil }
     self.list = list
     recorder = engine.itemRecorder
+    let cluster = try workbench.engines.host(view.familyIndex).engine as? ClusterEngine
+    if let words = cluster?.correctedConclusion(of: view.topic, arguments: view.arguments) {
+      self.list.panel.consequence = words
+    }
     if let node = workbench.views.shownNode(
       of: view.topic, arguments: view.arguments, family: view.familyIndex)
     {

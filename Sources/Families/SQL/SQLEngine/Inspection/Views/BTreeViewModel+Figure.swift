@@ -157,7 +157,7 @@ extension BTreeViewModel {
       : "; p\(growth.leaf) has room for \(counted(free, "more entry", "more entries")) before "
         + "it splits"
     if growth.heapOnlyCount > 0 {
-      next += " (only Loupe uses \(counted(growth.heapOnlyCount, "slot")) for HOT updates)"
+      next += " (in Loupe, HOT updates take \(counted(growth.heapOnlyCount, "slot")) too)"
     }
     guard let fill = growth.fill, let last = fill.last else {
       return Claim(
