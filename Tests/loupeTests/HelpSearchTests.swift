@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [
-    [("2\r", "Will this"), ("\r", "Start the clock"), ("\r", "without a heartbeat")],
+    [("2\r", "has just cut n1 off"), ("\r", "With w: 1, n1"), ("\r", "without a heartbeat")],
     [("5\r", "sql> \\import")], [("doc\r", "doc>"), ("2\r6 * 7\r", "42")],
     [("? side by sid", "\\compare"), ("e\u{1B}[B\r", "kv> \\compare")],
     [("\\demo clocks\r", "step 2 of")],

@@ -64,11 +64,15 @@ struct PaneDrawing {
       ? max(conclusionLineCountMin, conclusion.count) : conclusion.count
   }
 
-  /// The lines from the first marked row to the end of the last one. Only the first table counts,
-  /// so that details below never scroll it out of view. Rows that were only read yield to others.
+  /// The lines from the first marked row to the end of the last one. Of later tables, only new rows
+  /// near the top count, so that details never scroll the first one out of view. Rows that were
+  /// only read yield to others.
   var markedLines: Range<Int>? {
     let headings = body.lazy.compactMap(\.row).first?.headings
-    let all = body.indices.filter { marks[$0] != nil && body[$0].row?.headings == headings }
+    let all = body.indices.filter {
+      body[$0].row?.headings == headings
+        ? marks[$0] != nil : marks[$0] == .added && $0 <= PaneForms.listLines.marked
+    }
     let written = all.filter { marks[$0] != .read }
     guard let first = written.first ?? all.first, let last = written.last ?? all.last else {
       return nil

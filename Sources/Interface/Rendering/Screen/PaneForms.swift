@@ -11,7 +11,7 @@ import EngineAPI
 struct PaneForms {
   private static let borderRows = 2
   /// The lines of a list under its headings: at least, at most for the marks, and with neighbors.
-  private static let listLines = (point: 2, marked: 8, context: 5)
+  static let listLines = (point: 2, marked: 10, context: 5)
   /// The legend and some events, and the height at which a cluster's picture is complete.
   private static let clusterRows = (detail: 4, full: 30)
 

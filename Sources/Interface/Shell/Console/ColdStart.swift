@@ -60,7 +60,7 @@ struct ColdStart {
   /// Shows lines dimly at the prompt, one after the other. Enter takes one, and any other entry
   /// ends the offer.
   func offer(_ lines: [String]) {
-    if isTyped { console.offeredLines = lines }
+    if isTyped { console.sittingLog.offeredLines = lines[...] }
   }
 
   func offerFirstWrite() {

@@ -31,8 +31,6 @@ public final class Console {
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
   package internal(set) weak var screen: Screen?
   var watch = Watch()
-  /// The next lines that ``ColdStart`` offers.
-  var offeredLines: [String] = []
   let itemRecorders = ItemRecorders()
   let experiments = LastExperiments()
   let tools: TerminalTools
@@ -288,11 +286,11 @@ public final class Console {
   }
 
   /// The line that an empty prompt offers.
-  public var offeredLine: String? { offeredLines.first }
+  public var offeredLine: String? { sittingLog.offeredLines.first }
 
   /// Called before a typed entry runs.
   public func noteEntry(_ text: String) {
-    offeredLines = text.trimmed == offeredLine ? Array(offeredLines.dropFirst()) : []
+    sittingLog.offeredLines = text.trimmed == offeredLine ? sittingLog.offeredLines.dropFirst() : []
   }
 
   var recorder: Recorder? { sittingLog.recorder }

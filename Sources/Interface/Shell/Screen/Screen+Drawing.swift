@@ -11,7 +11,9 @@ extension Screen {
     if promptRowCount > transcript.promptRowCount { frame.isHeld = false }
     transcript.promptRowCount = promptRowCount
     transcript.isTyping = prompt?.isEmpty == false
-    frame.layout = layOut()
+    // Borders move only once a statement's whole result is there.
+    let awaitsResult = prompt == nil && playedScript == nil && !data.statement.isEmpty
+    frame.layout = layOut(keepsBorders: awaitsResult)
     scrollback.fold = resultFold
     canvas.clipboard = frame.clipboard.take()
     let lastRow = size.split(rows: size.rows - 1).1

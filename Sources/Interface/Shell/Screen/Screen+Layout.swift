@@ -14,7 +14,7 @@ extension Screen {
     ScreenLayout(size, sessionCount: transcript.sessions?.names.count ?? 1, cardRows: cardRowCount)
   }
 
-  func layOut() -> ScreenLayout {
+  func layOut(keepsBorders: Bool = false) -> ScreenLayout {
     var layout = emptyLayout
     layout.boxes = panes.map { _ in nil }
     layout.isForData = frame.mode == .data
@@ -26,7 +26,7 @@ extension Screen {
       occupants(in: layout).assignBoxes(
         in: &layout, ranking: paneRanking,
         focused: focusedPane.flatMap { $0 < panes.count ? $0 : nil },
-        previous: frame.layout, isHeld: frame.isHeld)
+        previous: frame.layout, isHeld: frame.isHeld || keepsBorders)
     } else {
       layout.transcripts = layout.body.divided(into: transcript.sessions?.names.count ?? 1)
     }
@@ -38,7 +38,9 @@ extension Screen {
 
   private func occupants(in layout: ScreenLayout) -> Occupants {
     var text = transcriptOccupant(frame.mode, in: layout)
-    if focusedPane != nil || showsEntryElsewhere { text.entryRowsMax = 2 }
+    if focusedPane != nil || showsEntryElsewhere {
+      text.entryRowsMax = transcript.explainsRow ? nil : 2
+    }
     var occupants = Occupants(text)
     let own = slots.indices.map { (name: slots[$0].name, occupant: occupant(ofPane: $0)) }
     if let verdict = frame.verdict {

@@ -51,7 +51,8 @@ extension Screen {
         title: sides[index].title, load: load, peers: loads.compactMap(\.self), nodes: nodes,
         nodeCountMax: sides.map(\.workbench).map {
           $0.engines.nodeNames(of: $0.current.familyIndex).count
-        }.max() ?? 0
+        }.max() ?? 0,
+        sharedColumns: Area(rows: 0, columns: size.columns / slots.count).inner.columns
       ).sized
     }
   }

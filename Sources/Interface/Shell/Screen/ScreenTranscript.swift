@@ -34,6 +34,8 @@ final class ScreenTranscript {
   var runsClusterCommand = false
   /// Whether the last entry is a statement that has succeeded, and not a command.
   var showsStatement = false
+  /// Whether the last entry explains a row of the focused pane.
+  var explainsRow = false
   var promptRowCount = 1
   var isTyping = false
 
@@ -43,6 +45,7 @@ final class ScreenTranscript {
     scrollback.beginEntry()
     showsGreeting = false
     showsStatement = false
+    explainsRow = false
     resultLines = nil
     for line in lines { scrollback.append(line) }
   }

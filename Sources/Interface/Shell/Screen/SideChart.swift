@@ -15,6 +15,8 @@ struct SideChart {
   let nodes: FigureCluster?
   /// That of the largest side.
   let nodeCountMax: Int
+  /// The inner width of the narrowest side. Another can have one column more.
+  let sharedColumns: Int
 
   /// A line for each node, after a blank one.
   private var nodeLines: Int {
@@ -33,7 +35,8 @@ struct SideChart {
   private func figure(in room: Area) -> Figure {
     let showsNodes = nodeLines > 0 && room.rows >= Self.chartLines.detail + nodeLines
     let rows = min(Self.chartLines.most, room.rows - (showsNodes ? nodeLines : 0))
-    var parts = [load.strip(columns: room.columns, rows: rows, sharingScaleWith: peers)]
+    let columns = room.columns == sharedColumns + 1 ? sharedColumns : room.columns
+    var parts = [load.strip(columns: columns, rows: rows, sharingScaleWith: peers)]
     if showsNodes, let nodes { parts += [.text(""), .cluster(FigureCluster(nodes: nodes.nodes))] }
     let scale = "same scale on \(peers.count == 2 ? "both" : "all") sides"
     return .panel(

@@ -48,6 +48,8 @@ public final class SittingLog {
   public internal(set) var hasLostRecording = false
   /// The lines that stand for the running command: the whole experiment that it ends or repeats.
   var replacement: [SittingLine]?
+  /// The next lines that ``ColdStart`` offers.
+  var offeredLines: ArraySlice<String> = []
   var lastError: EngineError?
   /// Time that has played, and is not logged yet.
   private var played: SittingLine?

@@ -218,6 +218,8 @@ class PaneMode: FocusMode {
     isZoomed = false
     let figure = Figure.Panel(
       title: pane.panel.title, subject: "selected row", body: .text(row.explanation), claim: nil)
+    screen.scrollback.beginEntry()
+    screen.transcript.explainsRow = true
     for line in screen.console.printer.renderer.lines(of: .panel(figure)) {
       screen.scrollback.append(line)
     }
