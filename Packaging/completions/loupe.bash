@@ -18,7 +18,7 @@ _loupe() {
       mapfile -t COMPREPLY < <(compgen -W 'echo unique-ids broadcast g-set g-counter pn-counter lin-kv
         txn-list-append txn-rw-register kafka' -- "$word")
       return ;;
-    -f | --file | --junit | --report | --cast | --svg | --html | --certificate | --key | --control)
+    -f | --file | --junit | --marks | --report | --cast | --svg | --html | --certificate | --key | --control)
       mapfile -t COMPREPLY < <(compgen -f -- "$word") && return ;;
     --workspace) mapfile -t COMPREPLY < <(compgen -d -- "$word") && return ;;
     -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen | --advertise | --shake | --faults | --max-faults | --replay | --race | --worker | --setup) return ;;
@@ -29,7 +29,7 @@ _loupe() {
         --keep-going --timeout --memory --set --no-history --workspace --connect --port --listen
         --panes --svg --html --animate --size --explain --report --strict --verbose --advertise --control --wait --addresses
         --no-panes --publish --hand-in --race --worker --setup
-        --certificate --key --update --junit --pace --cast --check --shake --faults --max-faults --replay --workload --help --version' -- "$word") ;;
+        --certificate --key --update --junit --marks --pace --cast --check --shake --faults --max-faults --replay --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then
         mapfile -t COMPREPLY < <(compgen -W "run serve control learn test histories demo maelstrom pipe $families" -- "$word"; compgen -d -- "$word")

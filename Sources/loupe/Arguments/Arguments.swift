@@ -172,6 +172,9 @@ struct Arguments: Equatable {
     if handoutPath != nil, !testsOne || handInPath != nil {
       throw UsageError(message: "--publish works only with test and one assignment")
     }
+    if testing.marksPath != nil, !testsOne || handInPath == nil {
+      throw UsageError(message: "--marks works only with test and --hand-in")
+    }
     if handInPath != nil, !testsOne, command != .learn {
       throw UsageError(
         message: "--hand-in works with learn, or with test and one assignment",
@@ -348,6 +351,7 @@ struct Arguments: Equatable {
     case .strict: testing.isStrict = true
     case .verbose: testing.isVerbose = true
     case .junit: testing.reportPath = value
+    case .marks: testing.marksPath = value
     case .report: progressReportPath = value
     case .cast: castPath = value
     case .pace where value != "human": throw UsageError(message: "\(name) must be `human`")

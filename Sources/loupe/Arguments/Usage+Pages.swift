@@ -56,7 +56,7 @@ extension Usage {
         ("LESSON…", "check lesson output and exercises"),
         ("FILE.js [SETTING…]", "test your own node under faults"),
       ],
-      options: [.update, .strict, .verbose, .junit, .publish, .handIn, .seed, .timeout],
+      options: [.update, .strict, .verbose, .junit, .publish, .handIn, .marks, .seed, .timeout],
       note: "At the prompt, \\help learn describes lesson files, and \\help labs the settings."),
     Page(
       command: "demo", summary: "run or list the distributed-systems demos",

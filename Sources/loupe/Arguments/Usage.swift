@@ -28,7 +28,7 @@ enum Usage {
       case shake, faults, maxFaults, replay, checkCommand, setup, worker, race
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
         memory, port, listen, advertise, controlPath, wait, addresses, certificate, key, connect,
-        update, strict, verbose, junit, report, publish, handIn, noPanes,
+        update, strict, verbose, junit, marks, report, publish, handIn, noPanes,
         pace, cast, check,
         explain, workload, panes, picture, animation, page, pictureSize, help, version
     }
@@ -99,6 +99,7 @@ enum Usage {
     Option(["--strict"], .strict, "with test: apply the built-in course's format rules"),
     Option(["--verbose"], .verbose, "with test: print the feedback for wrong answers"),
     Option(["--junit"], value: "FILE", .junit, "with test: write a JUnit report"),
+    Option(["--marks"], value: "FILE", .marks, "with test --hand-in: write the points as CSV"),
     Option(
       ["--publish"], value: "FILE", .publish, "with test: write an assignment without solutions"),
     Option(

@@ -150,10 +150,11 @@ public final class Tutor {
   /// Starts or continues a student's hand-in.
   private func playHandout(_ handout: Lesson, in course: Course?) throws(EngineError) {
     let files = configuration.files
-    guard let path = handInPath, seed != nil || files.hasContent(path) else {
+    let varies = handout.hasValues || handout.variantCount > 1
+    guard let path = handInPath, seed != nil || !varies || files.hasContent(path) else {
       throw .usage(
-        "an assignment needs your seed and a file for your answers",
-        hint: "loupe learn \(handout.path) --seed NUMBER --hand-in FILE")
+        "this assignment needs \(varies ? "your seed and " : "")a file for your answers",
+        hint: "loupe learn \(handout.path) \(varies ? "--seed NUMBER " : "")--hand-in FILE")
     }
     guard !handout.isLab || !NodeProgram.isPath(path) else {
       throw .usage("--hand-in names the file that `submit` writes, such as answers.txt")

@@ -31,6 +31,8 @@ public struct Lesson: Equatable, Sendable {
   var kind = Kind.lesson
   /// Whether a teacher's path has taken the lesson from the built-in course.
   var isBorrowed = false
+  /// Whether the front matter has numbers that a student's seed selects.
+  var hasValues = false
   var probes: [Probe] = []
   var steps: [Step] = []
   /// The steps of each variant, which differ only in their parts. Empty if there is only one.

@@ -93,6 +93,7 @@ struct LessonParser {
       recordMistake("'kind' must be one of \(kinds)", at: 0)
     }
     for (name, value) in matter.drawValues(seed: seed) {
+      lesson.hasValues = true
       lines = lines.map { $0.replacing("{{\(name)}}", with: "\(value)") }
     }
     mistakes += matter.mistakes

@@ -32,6 +32,8 @@ public struct LessonRunner {
     public var isVerbose = false
     /// A file for the results in JUnit's format.
     public var reportPath: String?
+    /// A file for the points of each hand-in, as CSV.
+    public var marksPath: String?
     /// The student's seed for an assignment.
     public var seed: UInt64?
     /// Tests only the first variant, and of each exercise the solution and the first wrong answer.
