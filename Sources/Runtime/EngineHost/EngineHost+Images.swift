@@ -84,6 +84,7 @@ extension EngineHost {
       if isExact { load?.disconnect() }
       var segment = try segmentFromFiles(seed: seeds.next())
       (segment.cause, segment.load) = (cause, load?.savedState)
+      segment.caches = (engine as? any CachingEngine)?.savedCaches
       engine.reseed(segment.seed)
       journal.begin(segment)
     } catch {

@@ -7,6 +7,7 @@ extension EngineHost {
   func replay(from first: Int, skipsSlowQueries: Bool) throws(EngineError) {
     holdsChanges = journal.segments[first].holdsChanges
     try runRestoreStatements(journal.segments[first])
+    restoreCaches(journal.segments[first].caches)
     load = journal.segments[first].load?.resumed(
       on: engine, clock: clock, budget: configuration.budget)
     for segment in journal.segments.indices[first...] {
@@ -75,9 +76,16 @@ extension EngineHost {
           || hash
             == existingSession(named: source.clients[event.session]?.name ?? "").flatMap(stateHash)
       else { throw .replayDiffers(in: family.name) }
+      if hash != nil {
+        restoreCaches(segment.slowQueryCaches.last { $0.event == position.event }?.caches)
+      }
       if check.isFlushed { try? engine.flushBuffers() }
       position.event += 1
     }
+  }
+
+  private func restoreCaches(_ saved: (any Sendable)?) {
+    if let saved { (engine as? any CachingEngine)?.restoreCaches(saved) }
   }
 
   private var strictness: Strictness { configuration.budget.strictness }

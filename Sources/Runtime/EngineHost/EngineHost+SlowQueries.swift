@@ -5,6 +5,8 @@ import EngineAPI
 extension EngineHost {
   /// The polls of a query that is too slow to repeat. Unlike time, they are the same everywhere.
   static let slowPollCount = 500
+  /// The number of a segment's slow queries whose effect on the caches an undo restores.
+  private static let slowQueryCacheCountMax = 8
 
   /// Called when the journal's last statement was slow, and has delivered its result.
   func noteSlowStatement(in hosted: HostedSession) {
@@ -13,6 +15,10 @@ extension EngineHost {
     else { return }
     let (end, hash) = (journal.end, stateHash(of: hosted))
     journal.segments[end.segment].slowQueries[end.event - 1] = hash
+    guard hash != nil, let caches = (engine as? any CachingEngine)?.savedCaches else { return }
+    let earlier = journal.segments[end.segment].slowQueryCaches
+    journal.segments[end.segment].slowQueryCaches =
+      Array(earlier.suffix(Self.slowQueryCacheCountMax - 1)) + [(end.event - 1, caches)]
   }
 
   /// Nil while the session waits or is in a transaction.

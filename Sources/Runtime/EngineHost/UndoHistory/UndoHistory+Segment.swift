@@ -17,6 +17,8 @@ extension UndoHistory {
     var seed: UInt64
     var engineStatements: [String] = []
     var sessions: [RestorableSession] = []
+    /// The contents of a `CachingEngine`'s caches; nil if they start empty.
+    var caches: (any Sendable)?
     var nowMilliseconds: Int64
     /// The user action that began the segment; nil for a periodic image.
     var cause: Cause?
@@ -50,6 +52,8 @@ extension UndoHistory {
     var elapsedSizeBytes = 0
     /// For each slow query, by event index: a hash of the state that it left.
     var slowQueries: [Int: UInt64] = [:]
+    /// The caches that the latest slow queries left, oldest first.
+    var slowQueryCaches: [(event: Int, caches: any Sendable)] = []
     /// The numbers of sessions that have no event after this segment.
     var closedSessions: [Int] = []
 

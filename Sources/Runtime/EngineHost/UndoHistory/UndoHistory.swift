@@ -354,6 +354,7 @@ public struct UndoHistory {
       segments[position.segment].slowQueries = segments[position.segment].slowQueries.filter {
         $0.key < position.event
       }
+      segments[position.segment].slowQueryCaches.removeAll { $0.event >= position.event }
       segments[position.segment].elapsedSizeBytes = kept.values.reduce(0) { $0 + $1.sizeBytes }
     }
   }
@@ -413,6 +414,8 @@ public struct UndoHistory {
     else { return dropFirst() }
     segments[best.segment].image = nil
     segments[best.segment].sessions = []
+    segments[best.segment].caches = nil
+    segments[best.segment].slowQueryCaches = []
   }
 
   private func sizeBytes(of range: Range<Int>) -> Int {

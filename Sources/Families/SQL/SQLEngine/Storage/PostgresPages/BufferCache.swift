@@ -16,6 +16,11 @@ final class BufferFile {
   /// Marks a page that has just been read as dirty.
   @inline(__always)
   func markDirty(_ block: Int) { cache?.markDirty(block, of: self) }
+
+  fileprivate func assign(_ block: Int, to buffer: Int) {
+    if block >= buffers.count { buffers += repeatElement(-1, count: block + 1 - buffers.count) }
+    buffers[block] = Int32(buffer)
+  }
 }
 
 /// Page accesses, as `EXPLAIN (BUFFERS)` reports them.
@@ -266,10 +271,7 @@ final class BufferCache {
   private func load(
     _ block: Int, of file: BufferFile, into index: Int, as kind: Access.Kind = .miss
   ) {
-    if block >= file.buffers.count {
-      file.buffers += repeatElement(-1, count: block + 1 - file.buffers.count)
-    }
-    file.buffers[block] = Int32(index)
+    file.assign(block, to: index)
     buffers[index] = Buffer(file: file, block: Int32(block), usageCount: 1)
     allocationCount += 1
     if isTracked { track(kind, of: index) }
@@ -295,5 +297,70 @@ final class BufferCache {
       buffers[index].isDirty = false
       checkpointWriteCount += 1
     }
+  }
+}
+
+extension BufferCache {
+  /// The whole state as a value, in which storage IDs stand for the files.
+  struct Saved: Sendable {
+    fileprivate struct Page: Sendable {
+      var storage: ObjectID?
+      var block: Int32
+      var usageCount: UInt8
+      var isDirty: Bool
+    }
+
+    fileprivate var pages: [Page]
+    fileprivate var accesses: [(kind: Access.Kind, frame: Int, evicted: Page?, pages: [Page])]
+    fileprivate var accessCounts: [Access.Kind: Int]
+    fileprivate var free: [Int]
+    fileprivate var recency: RecencyList
+    fileprivate var hand: Int
+    fileprivate var capacity: Int
+    fileprivate var counts: BufferCounts
+    fileprivate var fileCounts: [ObjectID: BufferCounts]
+    fileprivate var totals: (allocations: Int, evictions: Int, checkpoints: Int, writes: Int)
+  }
+
+  /// - Parameter files: those that use this cache, by storage ID.
+  func saved(with files: [ObjectID: BufferFile]) -> Saved {
+    var ids: [ObjectIdentifier: ObjectID] = [:]
+    for (id, file) in files { ids[ObjectIdentifier(file)] = id }
+    func page(_ buffer: Buffer) -> Saved.Page {
+      Saved.Page(
+        storage: buffer.file.flatMap { ids[ObjectIdentifier($0)] }, block: buffer.block,
+        usageCount: buffer.usageCount, isDirty: buffer.isDirty)
+    }
+    return Saved(
+      pages: buffers.map(page),
+      accesses: accesses.map { ($0.kind, $0.frame, $0.evicted.map(page), $0.buffers.map(page)) },
+      accessCounts: accessCounts, free: free, recency: recency, hand: hand, capacity: capacity,
+      counts: counts, fileCounts: files.mapValues(\.counts),
+      totals: (allocationCount, evictionCount, checkpointCount, checkpointWriteCount))
+  }
+
+  /// Replaces the state. The buffers of a file that no longer exists become free.
+  func restore(_ saved: Saved, with files: [ObjectID: BufferFile]) {
+    guard saved.capacity == capacity else { return }
+    func buffer(_ page: Saved.Page) -> Buffer {
+      guard let file = page.storage.flatMap({ files[$0] }) else { return Buffer() }
+      return Buffer(
+        file: file, block: page.block, usageCount: page.usageCount, isDirty: page.isDirty)
+    }
+    tearDown()
+    (buffers, recency, hand) = (saved.pages.map(buffer), saved.recency, saved.hand)
+    let wasFree = Set(saved.free)
+    free = saved.free + buffers.indices.filter { buffers[$0].file == nil && !wasFree.contains($0) }
+    for (index, buffer) in buffers.enumerated() {
+      buffer.file?.assign(Int(buffer.block), to: index)
+    }
+    accesses = saved.accesses.map {
+      Access(
+        kind: $0.kind, frame: $0.frame, evicted: $0.evicted.map(buffer),
+        buffers: $0.pages.map(buffer))
+    }
+    (accessCounts, counts) = (saved.accessCounts, saved.counts)
+    (allocationCount, evictionCount, checkpointCount, checkpointWriteCount) = saved.totals
+    for (id, file) in files { file.counts = saved.fileCounts[id] ?? BufferCounts() }
   }
 }
