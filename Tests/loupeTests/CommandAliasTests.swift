@@ -27,6 +27,9 @@ import Workbench
     ("stream", "ls", "In Loupe, use `topic list`"), ("queue", "ls", "In Loupe, use `queues`"),
     ("kv", "psql -h db", "In Loupe, use `sql`"),
     ("sql", "psql", "You are already in that family. Type a statement."),
+    ("kv", "use mongodb", "In Loupe, use `doc`"), ("sql", "USE Redis;", "In Loupe, use `kv`"),
+    ("cql", "use mysql", "In Loupe, use `sql`"), ("kv", "use shop", "In Loupe, use `SELECT 1`"),
+    ("kv", "use redis", "You are already in that family. Type a statement."),
     ("sql", "exit()", "In Loupe, use `\\q`"),
   ]
 
@@ -42,6 +45,28 @@ import Workbench
   @Test func `the hint shows the equivalent command`() {
     for (name, typed, expected) in Self.aliases {
       #expect(hint(typed, in: name, among: loupe.families) == expected, "\(name): \(typed)")
+    }
+  }
+
+  /// Failing statements, each with the string that the hint must suggest, if any.
+  static let quotedValues: [(typed: String, due: String?)] = [
+    (#"sql SELECT * FROM t WHERE name = "Novel""#, "'Novel'"),
+    (#"sql INSERT INTO t VALUES ("it's ""a""")"#, #"'it''s "a"'"#),
+    (#"sql UPDATE t SET name = "Name""#, "'Name'"), (#"sql UPDATE t SET name = """#, "''"),
+    (#"sql SELECT "Name" FROM t"#, nil), (#"sql SELECT t."other" FROM t"#, nil),
+    (#"sql INSERT INTO t ("other") VALUES (1)"#, nil), (#"sql TABLE "other""#, nil),
+    (#"cql SELECT * FROM t WHERE name = "Novel";"#, "'Novel'"),
+    (#"cql INSERT INTO t (a, b) VALUES ("x", 1)"#, "'x'"), (#"cql SELECT * FROM "t" WHERE"#, nil),
+  ]
+
+  @Test func `a value in double quotes gets advice about quotes`() throws {
+    let lines = Self.quotedValues.flatMap { ["\\echo MARK", $0.typed] }
+    let outputs = try ScratchHome().run(lines: ["sql CREATE TABLE t (name text)"] + lines)
+      .split(separator: "MARK\n").dropFirst()
+    try #require(outputs.count == Self.quotedValues.count)
+    for ((typed, due), output) in zip(Self.quotedValues, outputs) {
+      let advice = output.split(separator: "use single quotes: ").dropFirst().first
+      #expect(advice.map(String.init) == due.map { $0 + "\n" }, "\(typed): \(output)")
     }
   }
 

@@ -13,8 +13,10 @@ public struct ErrorHints {
   mutating func adding(to error: EngineError, of statement: String, in workbench: Workbench)
     -> EngineError
   {
-    var error =
-      aliases?.addingHint(error, of: statement, in: workbench.current.lastHost?.family) ?? error
+    let family = workbench.current.lastHost?.family
+    var error = error
+    if let hint = QuotedValue.hint(for: error, in: statement, of: family) { error.hint = hint }
+    error = aliases?.addingHint(error, of: statement, in: family) ?? error
     if let hint = familyHints?.hint(for: error, of: statement, workbench) { error.hint = hint }
     if let hint = PastedText.hint(for: error, in: statement) { error.hint = hint }
     return error

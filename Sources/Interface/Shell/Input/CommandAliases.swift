@@ -48,9 +48,7 @@ struct CommandAliases {
   }
 
   private func line(for text: String, in family: Family) -> String? {
-    let programs = { (family: Family) in family.shellSupport.clientPrograms.map { Glob($0) } }
-    let home = workbench.families.first { programs($0).contains { $0.captures(of: text) != nil } }
-    if let home {
+    if let home = selectedFamily(of: text) {
       return home.name == family.name
         ? "You are already in that family. Type a statement." : home.name
     }
@@ -74,6 +72,18 @@ struct CommandAliases {
       }
     }
     return nil
+  }
+
+  /// The family that a client's command line starts, or that `use SYSTEM` names.
+  private func selectedFamily(of text: String) -> Family? {
+    let families = workbench.families
+    if let name = Glob("use *").captures(of: text)?.first?.lowercased() {
+      return families.index(named: name).map { families[$0] }
+        ?? families.first { $0.shellSupport.clientPrograms.contains(name + "**") }
+    }
+    return families.first { family in
+      family.shellSupport.clientPrograms.contains { Glob($0).captures(of: text) != nil }
+    }
   }
 
   /// Another family that recognizes the text's first keyword, if `family` does not.

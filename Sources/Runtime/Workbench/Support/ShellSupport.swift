@@ -17,12 +17,18 @@ package struct ShellSupport: Sendable {
     }
   }
 
+  /// The token that an error marks, or the one before it.
+  package enum QuotedValueSite: Sendable { case atError, beforeError }
+
   /// The failure in the response to a request, which fails a script.
   package var responseFailure: @Sendable (Response, _ request: Span<UInt8>) -> ReportedFailure? = {
     _, _ in nil
   }
   /// Whether a misspelled statement can cause this error, so that `!` accepts it only by its code.
   package var isTypo: @Sendable (EngineError) -> Bool = { $0.isSyntaxOrName || $0.code == "usage" }
+  /// Where a string in double quotes would be, relative to an error's position, if it had caused
+  /// the error; nil if it cannot have. It applies where double quotes enclose only names.
+  package var quotedValueSite: @Sendable (EngineError) -> QuotedValueSite? = { _ in nil }
   /// The number of an error's name, or the reverse, in a family that has both.
   package var otherCode: @Sendable (String) -> String? = { _ in nil }
   /// A first statement for the greeting. It works in an empty database.
