@@ -98,6 +98,17 @@ struct Course {
     return lessons.firstIndex { $0.path.hasSuffix(suffix) } ?? index(named: String(bare))
   }
 
+  /// The lesson that the line `Next: [TITLE](FILE)` of a lesson links to.
+  func index(linkedFrom lesson: Lesson) -> Int? {
+    for case .prose(let lines) in lesson.steps.last?.parts ?? [] {
+      guard let line = lines.last(where: { $0.hasPrefix("Next: [") }),
+        let link = line.firstRange(of: "](")
+      else { continue }
+      return index(named: line[link.upperBound...].prefix { $0 != ")" }.fileName)
+    }
+    return nil
+  }
+
   private mutating func groupIntoParts(_ readme: [String]) {
     for (index, lesson) in lessons.enumerated() {
       let title = lesson.part.isEmpty ? "Lessons" : lesson.part

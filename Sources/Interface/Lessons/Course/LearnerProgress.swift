@@ -8,7 +8,8 @@ import Shell
 /// The learner is at step 3, steps 0 to 2 are done, exercises 1 and 2 are passed, and the solution
 /// of exercise 2 was revealed first. The word `done` marks a completed lesson. A word such as `n2`
 /// selects a variant other than the first. Lines without `v2` were written before exercises were
-/// recorded. In a quiz, `c1` marks a correct answer and `m2` a question that is due for review.
+/// recorded. In a quiz, `a1` marks a question that was not skipped, `c1` a correct answer, and `m2`
+/// a question that is due for review.
 struct LearnerProgress {
   struct Entry: Equatable {
     var step = 0
@@ -20,6 +21,8 @@ struct LearnerProgress {
     var correct: Set<Int> = []
     /// The other questions that were asked, until a review gets them right.
     var missed: Set<Int> = []
+    /// The questions that got an answer, right or wrong. A quiz is complete once all have.
+    var answered: Set<Int> = []
     /// The lesson's variant, numbered from 1.
     var variant = 1
     /// Whether the lesson was completed. It stays set if the lesson later gains steps.
@@ -61,7 +64,8 @@ struct LearnerProgress {
       var entry = Entry(
         step: step, doneSteps: Set(steps.dropFirst()), passed: Set(numbers(after: "p")),
         revealed: Set(numbers(after: "r")), correct: Set(numbers(after: "c")),
-        missed: Set(numbers(after: "m")), variant: max(1, numbers(after: "n").first ?? 1),
+        missed: Set(numbers(after: "m")), answered: Set(numbers(after: "a")),
+        variant: max(1, numbers(after: "n").first ?? 1),
         isCompleted: words.dropFirst().contains("done"))
       if !words.contains("v2"), let last = Self.formerLastSteps[name] {
         entry.isCompleted = entry.doneSteps.isSuperset(of: 0...last)
@@ -101,6 +105,7 @@ struct LearnerProgress {
       words += entry.passed.sorted().map { "p\($0)" }
       words += entry.revealed.sorted().map { "r\($0)" }
       words += entry.correct.sorted().map { "c\($0)" } + entry.missed.sorted().map { "m\($0)" }
+      words += entry.answered.sorted().map { "a\($0)" }
       if entry.variant > 1 { words.append("n\(entry.variant)") }
       if entry.isCompleted { words.append("done") }
       file.write("\(name) \(words.joined(separator: " "))\n")

@@ -205,9 +205,11 @@ public final class Tutor {
     // A path has its own order, which replaces the course's prerequisites and "Next" links.
     let isOnPath = if case .path = listing { true } else { false }
     let notice = entry.step == 0 && !isOnPath ? overview.prerequisiteNotice(for: lesson) : nil
+    // Enter passes over completed lessons, so a link to one would mislead.
+    let linksToDone = course?.index(linkedFrom: lesson).map { overview.next(among: [$0]) == nil }
     player = try LessonPlayer(
-      lesson, with: configuration, on: page, progress: entry, notice: notice)
-    player?.showsNextLink = !isOnPath
+      lesson, with: configuration, on: page, progress: entry, notice: notice,
+      showsNextLink: !isOnPath && linksToDone != true)
     playedCourse = course
     try save()
   }
@@ -256,10 +258,11 @@ public final class Tutor {
     }
     let index = course.lessons.firstIndex { $0.path == player.lesson.path }
     lastEnded = index
-    let part = course.parts.first { part in part.lessons.contains { $0 == index } }
+    let upcoming = index == nil ? nil : next(among: Array(course.lessons.indices))
+    let part = course.parts.first { part in part.lessons.contains { $0 == upcoming } }
     if case .path(let path) = listing {
       show(path, isWhole: false)
-    } else if let part, page.rowsMax != nil, next(among: part.lessons) != nil {
+    } else if let part, page.rowsMax != nil {
       show(part)
     } else {
       showCourse()
@@ -301,8 +304,12 @@ public final class Tutor {
     }
   }
 
+  /// The unfinished lesson that the last one links to, or else the first one after it.
   private func next(among indexes: [Int]) -> Int? {
-    overview.next(among: indexes.filter { $0 > lastEnded ?? -1 })
+    let linked = lastEnded.flatMap { course.lessons.dropFirst($0).first }
+      .flatMap(course.index(linkedFrom:))
+    return overview.next(
+      among: indexes.filter { $0 == linked } + indexes.filter { $0 > lastEnded ?? -1 })
   }
 
   /// The lessons in the order of their numbers in the current list.

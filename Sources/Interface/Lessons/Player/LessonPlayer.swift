@@ -54,9 +54,11 @@ final class LessonPlayer {
   var hasPassedJudge = false
   /// Whether the screen is open only for a lab's replay.
   var hasOpenedScreen = false
-  var showsNextLink = true
+  let showsNextLink: Bool
   /// A paragraph for the first page only.
   private var notice: String?
+  /// The parts of the step that were finished before the learner left, and are passed over.
+  private var finishedParts: Set<Int> = []
   /// Whether the learner has finished the last step.
   private(set) var isOver = false
 
@@ -66,7 +68,7 @@ final class LessonPlayer {
 
   init(
     _ lesson: Lesson, with configuration: SandboxConfiguration, on page: Page,
-    progress: LearnerProgress.Entry, notice: String? = nil
+    progress: LearnerProgress.Entry, notice: String? = nil, showsNextLink: Bool = true
   ) throws(EngineError) {
     self.lesson = lesson.variant(min(progress.variant, lesson.variantCount))
     self.page = page
@@ -74,19 +76,23 @@ final class LessonPlayer {
     self.configuration = configuration
     sandbox = LessonSandbox(for: lesson, with: configuration)
     self.notice = notice
+    self.showsNextLink = showsNextLink
     page.attach(sandbox.console)
     page.usePanes(lesson.namesPanes)
-    try begin(progress.step)
+    try begin(progress.step, isResuming: true)
   }
 
-  /// Goes to the start of a step.
-  func begin(_ number: Int) throws(EngineError) {
+  /// Goes to the start of a step or, when resuming, to its first unfinished task.
+  func begin(_ number: Int, isResuming: Bool = false) throws(EngineError) {
     progress.step = min(max(0, number), lesson.steps.count - 1)
-    restore(beforePart: 0)
+    let resumption = Resumption(of: lesson, isResuming ? progress : .init())
+    finishedParts = resumption.finishedParts
+    restore(beforePart: resumption.firstPart)
     page.begin()
     let suffix = lesson.variantCount > 1 ? " (variant \(variant) of \(lesson.variantCount))" : ""
     page.show(Prose(["# " + step.title + suffix], in: presentation).lines + [""])
     if let notice = notice.take() { showParagraph(notice) }
+    if let notice = resumption.notice { showParagraph(notice) }
     try proceed()
   }
 
@@ -132,6 +138,10 @@ final class LessonPlayer {
   func proceed() throws(EngineError) {
     while partIndex < step.parts.count {
       let part = step.parts[partIndex]
+      if finishedParts.contains(partIndex) {
+        passOver(part)
+        continue
+      }
       if hidesUnseenPanes(part) { return stop = .pause }
       switch part {
       case .setup, .view, .exercise: undoExploration(offset: 0)
@@ -161,10 +171,21 @@ final class LessonPlayer {
         return page.reserve(rows: taskLines(of: exercise).count - 1)
       }
     }
-    if step.exercises.allSatisfy({ progress.passed.contains($0.number) }) {
+    if step.parts.allSatisfy({ progress.hasFinished($0, of: lesson) != false }) {
       progress.doneSteps.insert(stepNumber)
     }
     stop = .endOfStep
+  }
+
+  /// Moves past an exercise that is already solved, or a question that is already answered.
+  private func passOver(_ part: Step.Part) {
+    partIndex += 1
+    if let exercise = part.exercise {
+      showParagraph("[x] \(exercise.text)")
+      restore(beforePart: partIndex)
+    } else if part == lesson.predictions.last.map(Step.Part.prediction) {
+      showScore()
+    }
   }
 
   /// Switches to the prompt at which the lesson continues.
@@ -214,7 +235,7 @@ final class LessonPlayer {
       } else {
         page.show([painted("Question skipped.", .dim), ""])
       }
-      score(prediction, isRight: false)
+      score(prediction, isRight: nil)
       try proceed()
     case .transcript(let block):
       undoExploration(offset: -1)
@@ -257,13 +278,23 @@ final class LessonPlayer {
   }
 
   /// Records the answer to a question of a quiz, and shows the score after the last one.
-  private func score(_ prediction: Prediction, isRight: Bool) {
+  /// - Parameter isRight: nil if the question was skipped.
+  private func score(_ prediction: Prediction, isRight: Bool?) {
     let questions = lesson.predictions
     guard lesson.kind == .quiz, let index = questions.firstIndex(of: prediction) else { return }
     progress.correct.remove(index + 1)
     progress.missed.remove(index + 1)
-    if isRight { progress.correct.insert(index + 1) } else { progress.missed.insert(index + 1) }
-    guard index == questions.count - 1 else { return }
+    if isRight != nil { progress.answered.insert(index + 1) }
+    if isRight == true {
+      progress.correct.insert(index + 1)
+    } else {
+      progress.missed.insert(index + 1)
+    }
+    if index == questions.count - 1 { showScore() }
+  }
+
+  private func showScore() {
+    let questions = lesson.predictions
     let advice =
       progress.missed.isEmpty
       ? "" : " Type `review` in the list of lessons to try the others again."
