@@ -49,7 +49,8 @@ struct InlineText {
         read(text, as: role)
         if let target = Self.target(of: address) { add(" (\(target))", as: .dim) }
       } else {
-        let isEscape = character == "\\" && rest.dropFirst().first.map("*_[]`".contains) == true
+        let isEscape =
+          character == "\\" && rest.dropFirst().first.map("*_[]`#|<>-".contains) == true
         if isEscape { rest.removeFirst() }
         add(String(rest.removeFirst()), as: role)
       }

@@ -77,13 +77,26 @@ extension Console {
 
   /// - Parameter line: any text between statements.
   func note(comment line: String) {
-    guard !observers.isEmpty || sittingLog.wantsLines,
-      let mark = ["#", "--", "//"].first(where: line.hasPrefix), !line.hasPrefix("#!"),
-      case let text = String(line.drop { $0 == mark.first }).trimmed, !text.isEmpty,
-      !workbench.passwords.isIn(text)
-    else { return }
+    guard !observers.isEmpty || sittingLog.wantsLines, !line.hasPrefix("#!") else { return }
+    if line.hasPrefix("/*"), line.hasSuffix("*/") {
+      let body = line.dropFirst(2).dropLast(2)
+      guard !workbench.passwords.isIn(String(body)) else { return }
+      for part in body.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
+        note(commentText: part.drop(while: \.isWhitespace).drop { $0 == "*" }.trimmed)
+      }
+    } else if let mark = ["#", "--", "//"].first(where: line.hasPrefix) {
+      note(commentText: line.drop { $0 == mark.first }.trimmed)
+    }
+  }
+
+  private func note(commentText text: String) {
+    // An empty comment or a ruler only separates paragraphs.
+    guard !text.allSatisfy("-=*#/".contains) else { return sittingLog.endsParagraph = true }
+    guard !workbench.passwords.isIn(text) else { return }
     if script.runDepth <= 1 { notify(.comment(text)) }
-    sittingLog.append(SittingLine(.comment, text))
+    var line = SittingLine(.comment, text)
+    line.startsParagraph = exchange(&sittingLog.endsParagraph, with: false)
+    sittingLog.append(line)
   }
 }
 

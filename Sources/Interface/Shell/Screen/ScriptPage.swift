@@ -61,19 +61,20 @@ public final class ScriptPage {
     let console = screen.console
     screen.leaveSplit()
     try checkLength()
+    let script = try console.sittingLog.script(as: .script, at: console).0
     try console.files.save(
-      try html(named: path, script: try console.sittingLog.script(as: .script, at: console).0),
-      to: path)
+      try html(named: path, title: console.sittingLog.firstComment, script: script), to: path)
   }
 
-  func html(named path: String, script: String) throws(EngineError) -> String {
+  /// - Parameter title: nil to use the file's name.
+  func html(named path: String, title: String?, script: String) throws(EngineError) -> String {
     // A comment at the end concludes the last step.
     if !comments.isEmpty { caption = comments.joined(separator: " ") }
     endStep()
     try checkLength()
     guard !page.steps.isEmpty else { throw .usage("the script has nothing to show on a page") }
     let name = path.split(separator: "/").last?.split(separator: ".").dropLast() ?? []
-    return page.html(title: name.joined(separator: "."), script: script)
+    return page.html(title: title ?? name.joined(separator: "."), script: script)
   }
 
   private func checkLength() throws(EngineError) {

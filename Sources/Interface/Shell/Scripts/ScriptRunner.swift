@@ -87,6 +87,7 @@ public struct ScriptRunner {
   /// - Returns: false if the script must stop.
   private mutating func runLine(to lineEnd: Int) -> Bool {
     guard let first = firstNonBlank(to: lineEnd) else {
+      console.sittingLog.endsParagraph = true
       reader.consume(to: lineEnd)
       lineNumber += 1
       return true
@@ -374,7 +375,8 @@ public struct ScriptRunner {
         guard let end = reader.nextLineEnd() else { return true }
         windowEnd = end
       case .blank:
-        if extensionCount == 0 { console.note(comment: self.text(start..<windowEnd).trimmed) }
+        let comment = self.text(start..<windowEnd).trimmed
+        if extensionCount == 0 || comment.hasPrefix("/*") { console.note(comment: comment) }
         skipToCommand(before: windowEnd, in: hostedSession.host.family)
         return true
       case .incomplete where isAtEnd:

@@ -77,8 +77,7 @@ final class Recorder: SittingReader {
   /// - Throws: the write error, if the file is incomplete.
   func end(with lines: [SittingLine]) throws(EngineError) {
     writeOutput()
-    file.write(lines.map { script.add($0) }.joined() + script.finish())
-    if form == .lesson { file.write("```\n") }
+    file.write(lines.map { script.add($0) }.joined() + script.end())
     try file.finish()
   }
 }

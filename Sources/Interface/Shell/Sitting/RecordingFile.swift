@@ -56,7 +56,7 @@ struct RecordingFile {
     } else if script.form == .lesson {
       let head = SittingScript.head(
         ofLessonAt: path, families: workbench.familyNames, seed: workbench.options.seed)
-      try console.files.save(head + text + "```\n", to: path)
+      try console.files.save(head + text, to: path)
       remark = (try console.hooks.finalizeDraft?(path)).map { $0 + "." } ?? ""
       remark = remark.replacingPrefix("\(path) was written, and", with: "It")
     } else {
@@ -102,7 +102,8 @@ struct RecordingFile {
     let page = ScriptPage(screen)
     let status = replay.runText(text)
     if workbench.interrupt.isSet { throw .interrupted() }
-    try console.files.save(try page.html(named: path, script: text), to: path)
+    let html = try page.html(named: path, title: console.sittingLog.firstComment, script: text)
+    try console.files.save(html, to: path)
     guard status == .ok else { return "The page's replay had other errors than the session." }
     guard let verdict = console.experiments.verdict, console.modes.runner == nil else {
       return "Open it in a browser."

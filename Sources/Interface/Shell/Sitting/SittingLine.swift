@@ -52,6 +52,8 @@ struct SittingLine {
   /// The ``WorkbenchClock/passedMilliseconds`` at its start; nil if the time does not matter.
   var milliseconds: Int64?
   var hasFailed = false
+  /// Whether a blank line or a ruler separates a comment from the one before it.
+  var startsParagraph = false
   /// The code that the mark of its failure needs.
   var failureCode: String?
   /// Whether another session is current after it.

@@ -51,6 +51,8 @@ public final class SittingLog {
   /// The next lines that ``ColdStart`` offers.
   var offeredLines: ArraySlice<String> = []
   var lastError: EngineError?
+  /// Whether a script has had a blank line or a ruler since its last comment.
+  var endsParagraph = false
   /// Time that has played, and is not logged yet.
   private var played: SittingLine?
 
@@ -71,6 +73,9 @@ public final class SittingLog {
     if case .server = line.dependency { return nil }
     return line.text
   }
+
+  /// The first line of the first comment, which is the title of a page.
+  var firstComment: String? { lines?.first { $0.kind == .comment && $0.dependency == nil }?.text }
 
   /// Keeps the lines from here on, for `\record all`.
   public func keepLines() { lines = [startLine] }
@@ -178,7 +183,7 @@ public final class SittingLog {
       + waiting.map { SittingLine(.directive, Directive.cancel(session: $0.label).text) }
   }
 
-  /// The sitting so far, as a script or the block of a lesson.
+  /// The sitting so far, as a script or the step of a lesson.
   func script(as form: SittingScript.Form, at console: Console) throws(EngineError) -> (
     String, SittingScript
   ) {
@@ -187,11 +192,11 @@ public final class SittingLog {
         "this session is too long to be kept in memory",
         hint: "\\record FILE writes a session of any length as it happens.")
     }
-    if workbench.hub.hasHadClients {
+    if form == .script, workbench.hub.hasHadClients {
       lines.insert(SittingLine(.comment, "This lacks the requests of other programs."), at: 1)
     }
     var script = SittingScript(form)
-    let text = (lines + closingLines(at: console)).map { script.add($0) }.joined() + script.finish()
+    let text = (lines + closingLines(at: console)).map { script.add($0) }.joined() + script.end()
     return (text, script)
   }
 }

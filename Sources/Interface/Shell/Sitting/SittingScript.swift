@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Turns the lines of a sitting into a script, or into the `console` block of a draft lesson.
+/// Turns the lines of a sitting into a script, or into the step of a draft lesson.
 ///
 /// A statement has its session as a prefix. A backslash command has none, so the text first
 /// switches to its session: with a separate line in a script, and through the prompt in a lesson.
@@ -25,12 +25,13 @@ struct SittingScript {
   private var played: SittingLine?
   /// The number of steps that a replay takes for a step of the sitting, where that is not 1.
   private var replayedSteps: [UInt64: Int] = [:]
+  private var draft = DraftStep()
 
   init(_ form: Form) { self.form = form }
 
   static func text(of lines: [SittingLine]) -> String {
     var script = SittingScript(.script)
-    return lines.map { script.add($0) }.joined() + script.finish()
+    return lines.map { script.add($0) }.joined() + script.end()
   }
 
   /// The beginning of a draft lesson.
@@ -48,8 +49,6 @@ struct SittingScript {
       # \(title)
 
       ## 1. First step
-
-      ```console
 
       """
   }
@@ -81,6 +80,9 @@ struct SittingScript {
       played = line
       return text
     case .statement, .command: return text + typed(line)
+    case .comment where form == .lesson && line.dependency == nil:
+      draft.add(comment: line)
+      return text
     case _ where form == .lesson: return text
     case .directive: return text + line.text + "\n"
     case .comment: return text + Self.comment(line.text)
@@ -108,8 +110,14 @@ struct SittingScript {
     }
   }
 
+  /// - Returns: the rest of the file.
+  mutating func end() -> String {
+    let text = finish()
+    return form == .lesson ? text + draft.end() : text
+  }
+
   /// - Returns: the text that has been held back.
-  mutating func finish() -> String {
+  private mutating func finish() -> String {
     guard var line = played.take() else { return "" }
     line.kind = .command
     line.text = "\\advance \(Ticks.argumentText(line.duration)) played"
@@ -146,8 +154,9 @@ struct SittingScript {
     }
     let prompt = line.kind == .statement || switches ? line.session : ""
     let lines = line.text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-    return lines.enumerated().map {
+    let typed: [String] = lines.enumerated().map {
       "\($0 == 0 ? mark + prompt : "....")> \($1.drop { $0 == " " })\n"
-    }.joined()
+    }
+    return draft.beginInput() + typed.joined()
   }
 }
