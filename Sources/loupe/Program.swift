@@ -379,8 +379,10 @@ struct Program {
     var runner = LessonRunner(
       with: SandboxConfiguration(of: console), output: output, errors: errors)
     runner.reportPresentation = console.printer.presentation
+    runner.makeScriptFiles = { DirectoryFiles(interrupt: Signals.interrupt) }
     var testing = options.testing
-    testing.seed = options.seed
+    (testing.seed, testing.family) = (options.seed, options.family)
+    for variable in options.variables { testing.variables[variable.name] = variable.value }
     if let target = options.handoutPath {
       return runner.publish(options.lessons[0], to: target, testing)
     }

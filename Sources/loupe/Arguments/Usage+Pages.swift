@@ -51,12 +51,16 @@ extension Usage {
       options: [.noPanes, .seed, .report, .handIn],
       note: "TOPIC is a lesson's number, name, topic or file. FOLDER holds your own course."),
     Page(
-      command: "test", summary: "check lessons, grade assignments, or test a node",
+      command: "test", summary: "check lessons, scripts or nodes, and grade assignments",
       forms: [
         ("LESSON…", "check lesson output and exercises"),
+        ("SCRIPT…", "compare a script's output with SCRIPT.expected"),
         ("FILE.js [SETTING…]", "test your own node under faults"),
       ],
-      options: [.update, .strict, .verbose, .junit, .publish, .handIn, .marks, .seed, .timeout],
+      options: [
+        .update, .strict, .verbose, .junit, .publish, .handIn, .marks, .family, .set, .seed,
+        .timeout,
+      ],
       note: "At the prompt, \\help learn describes lesson files, and \\help labs the settings."),
     Page(
       command: "demo", summary: "run or list the distributed-systems demos",

@@ -95,7 +95,7 @@ enum Usage {
     Option(["--key"], value: "FILE", .key, "with serve: private key, if in a separate file"),
     Option(
       ["--report"], value: "FILE", .report, "with learn: write a Markdown or JSON progress report"),
-    Option(["--update"], .update, "with test: update lessons with the actual output"),
+    Option(["--update"], .update, "with test: save the actual output as expected"),
     Option(["--strict"], .strict, "with test: apply the built-in course's format rules"),
     Option(["--verbose"], .verbose, "with test: print the feedback for wrong answers"),
     Option(["--junit"], value: "FILE", .junit, "with test: write a JUnit report"),

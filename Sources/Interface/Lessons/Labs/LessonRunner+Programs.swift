@@ -18,15 +18,17 @@ extension LessonRunner {
     throws(EngineError) -> Bool
   {
     var failure: (String, String)?
+    var mayBeScript = false
     defer { results.add(suite: path, cases: [(path, failure.map { [$0] } ?? [])]) }
     do throws(EngineError) {
       if options.isUpdating || options.isStrict {
-        throw .usage("--update and --strict apply only to lessons")
+        throw .usage("--update and --strict do not apply to a node")
       }
       let settings =
         (options.seed.map { ["seed=\($0)"] } ?? []) + (options.isVerbose ? ["trace=on"] : [])
         + settings
       let program = try NodeProgram(path: path, bytes: configuration.files.open(path).readAll())
+      mayBeScript = program.workloadName == nil && !settings.contains { $0.hasPrefix("workload=") }
       var report = try LabJudge(
         program, settings: settings, budget: configuration.budget,
         callDepthMax: configuration.callDepthMax
@@ -40,7 +42,9 @@ extension LessonRunner {
       return report.hasPassed
     } catch {
       failure = (error.message, error.hint ?? "")
-      throw .usage(error.message + (error.hint.map { "\nHINT: \($0)" } ?? ""))
+      let advice =
+        mayBeScript ? "\nIf the file is a script, record its expected output with --update." : ""
+      throw .usage(error.message + (error.hint.map { "\nHINT: \($0)" } ?? "") + advice)
     }
   }
 }

@@ -4,13 +4,15 @@ import Rendering
 import Shell
 import Workbench
 
-/// Implements `loupe test` and `loupe run` for lesson files, and `loupe test` for JavaScript nodes.
+/// Implements `loupe test` for lessons, scripts and JavaScript nodes, and `loupe run` for lessons.
 public struct LessonRunner {
   let configuration: SandboxConfiguration
   let output: any TextOutput
   let errors: any TextOutput
   /// The format of the report on a JavaScript node.
   public var reportPresentation = SandboxConfiguration.page
+  /// Gives each tested script its own access to files, so that its `\cd` affects nothing else.
+  public var makeScriptFiles: (() -> any FileStore)?
 
   public init(
     with configuration: SandboxConfiguration, output: any TextOutput, errors: any TextOutput
@@ -34,8 +36,12 @@ public struct LessonRunner {
     public var reportPath: String?
     /// A file for the points of each hand-in, as CSV.
     public var marksPath: String?
-    /// The student's seed for an assignment.
+    /// The student's seed for an assignment, or the seed of a script.
     public var seed: UInt64?
+    /// The family in which a script starts; nil to choose it by the file's extension.
+    public var family: String?
+    /// The variables that a script starts with.
+    public var variables: [String: String] = [:]
     /// Tests only the first variant, and of each exercise the solution and the first wrong answer.
     var isBrief = false
 
@@ -63,21 +69,22 @@ public struct LessonRunner {
     }
   }
 
-  /// Tests lessons and prints each mismatch. A folder path expands to the lessons in it.
+  /// Tests files, or those in a folder, and prints each mismatch.
   public func test(_ paths: [String], _ options: Options = Options()) -> ExitStatus {
     var counts = Counts()
     var testReport = TestReport()
     var hasFailed = false
     let settings = paths.contains(where: NodeProgram.isPath) ? paths.filter(Self.isSetting) : []
-    let files = paths.filter { !settings.contains($0) }.flatMap { path in
-      let lessons = Course.lessonPaths(in: path, from: configuration.files)
-      return lessons.isEmpty ? [path] : lessons
-    }
-    for path in files {
+    var (hasLessons, scriptCount, failedScriptCount) = (false, 0, 0)
+    for path in files(namedBy: paths.filter { !settings.contains($0) }) {
       do throws(EngineError) {
-        if NodeProgram.isPath(path) {
+        if isScript(path, settings, options) {
+          scriptCount += 1
+          if !testScript(path, options, &testReport) { failedScriptCount += 1 }
+        } else if NodeProgram.isPath(path) {
           if try !testProgram(path, settings, options, &testReport) { hasFailed = true }
         } else {
+          hasLessons = true
           for test in try test(path, options, &counts) { testReport.add(test) }
         }
       } catch {
@@ -86,8 +93,12 @@ public struct LessonRunner {
       }
       if configuration.budget.interrupt.isSet { return .interrupted }
     }
-    if !files.allSatisfy(NodeProgram.isPath) { output.write(counts.summary) }
-    return finish(testReport, options, hasFailed: hasFailed || counts.mismatches > 0)
+    if hasLessons { output.write(counts.summary) }
+    if scriptCount > 0 {
+      output.write("\(counted(scriptCount, "script")), \(failedScriptCount) failed\n")
+    }
+    return finish(
+      testReport, options, hasFailed: hasFailed || counts.mismatches + failedScriptCount > 0)
   }
 
   /// Writes the JUnit report, if one was asked for.

@@ -35,6 +35,8 @@ public final class ResultPrinter {
   /// Shows the elapsed time of a running statement in interactive sessions.
   public var runMeter: (any RunMeter)?
   public var hints = ErrorHints()
+  /// Receives each error with its file and line, which are then left out of the output.
+  package var takeLocation: ((EngineError, ScriptLocation?) -> Void)?
   /// A persistent error, such as a full disk, is reported once instead of before every prompt.
   var lastFlushError: EngineError?
   private var hasWarnedAboutEncoding = false
@@ -111,11 +113,14 @@ public final class ResultPrinter {
   func render(_ error: EngineError, in statement: String, at location: ScriptLocation?) {
     output.flush()
     errorRenderer.render(noticesOf: error, to: errors)
-    if let location {
-      let statementStart = statement.utf8.prefix { Whitespace.contains($0) }
-      let before = error.span.map { statement.utf8.prefix($0.start) } ?? statementStart
-      let line = location.line + before.count { $0 == 0x0A }
-      errors.write("\(location.file):\(line): ")
+    var location = location
+    let statementStart = statement.utf8.prefix { Whitespace.contains($0) }
+    let before = error.span.map { statement.utf8.prefix($0.start) } ?? statementStart
+    location?.line += before.count { $0 == 0x0A }
+    if let takeLocation {
+      takeLocation(error, location)
+    } else if let location {
+      errors.write("\(location.file):\(location.line): ")
     }
     errorRenderer.render(error, in: statement, to: errors)
     errors.flush()

@@ -14,6 +14,7 @@ public final class ScriptContext {
   var conditions = Conditions()
   /// Set while a line that is marked with `!` runs.
   var expectedFailure: ExpectedFailure?
+  package var expectsFailure: Bool { expectedFailure != nil }
   /// The cause of the last status other than 0.
   package internal(set) var lastFailure: LineFailure?
   /// The statements that are blocked, by session.
