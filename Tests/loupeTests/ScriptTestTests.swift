@@ -68,14 +68,14 @@ import Testing
     ]
     let script =
       comments.map { "-- \($0)\n\n" }.joined()
-      + "SELECT 1;\n/* In\n * between. */\nSELECT 2;\n-- End."
+      + "SELECT 1;\n/* In\n * between. */\n! SELECT 2 / 0;\n-- End."
     let home = try ScratchHome(["a.sql": script])
     let output = try home.run(["-f", "a.sql", "-c", "\\record all a.lesson.md"]).output
     #expect(output.contains("passes loupe test"), "\(output)")
     let shown = try home.run(shell: "printf '\\n\\n\\n' | loupe learn ./a.lesson.md").output
     let lines = shown.split(separator: "\n").map(String.init)
-    for comment in comments + ["In between.", "End."] {
-      #expect(lines.contains(comment), "\(comment): \(shown)")
+    for comment in comments + ["In between.", "sql> SELECT 2 / 0;", "End."] {
+      #expect(lines.contains { $0.hasSuffix(comment) }, "\(comment): \(shown)")
     }
   }
 }

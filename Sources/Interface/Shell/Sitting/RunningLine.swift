@@ -108,6 +108,7 @@ struct RunningStatement {
       running.log.append(SittingLine(.directive, Directive.cancel(session: line.session).text))
     } else if running.console.modes.runner != nil
       || error.isTypo && !isInTransaction && running.hasNoEffect
+        && !running.console.script.expectsFailure
     {
       running.append(SittingLine(.typo, ""))
     } else {
