@@ -370,8 +370,7 @@ struct Arguments: Equatable {
         throw UsageError(message: "there is no workload '\(value)'", hint: Self.workloadHint)
       }
       workload = known
-    case .help: command = .help
-    case .version: command = .version
+    case .help, .version: command = kind == .help ? .help : .version
     case .seed:
       guard let number = UInt64(value) else { throw UsageError(message: "\(name) needs a number") }
       seed = number

@@ -58,6 +58,12 @@ extension ScriptRunner {
     return true
   }
 
+  /// Passes on the text between statements. Only a block comment can have several lines.
+  func noteComment(in range: Range<Int>, isOneLine: Bool) {
+    let comment = text(range).trimmed
+    if isOneLine || comment.hasPrefix("/*") { console.note(comment: comment) }
+  }
+
   /// Keeps a statement for the command that follows it.
   mutating func suspend(_ range: Range<Int>, of session: HostedSession) -> Bool {
     let text = Array(reader.buffer[range])

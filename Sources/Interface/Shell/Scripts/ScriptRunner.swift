@@ -375,8 +375,7 @@ public struct ScriptRunner {
         guard let end = reader.nextLineEnd() else { return true }
         windowEnd = end
       case .blank:
-        let comment = self.text(start..<windowEnd).trimmed
-        if extensionCount == 0 || comment.hasPrefix("/*") { console.note(comment: comment) }
+        noteComment(in: start..<windowEnd, isOneLine: extensionCount == 0)
         skipToCommand(before: windowEnd, in: hostedSession.host.family)
         return true
       case .incomplete where isAtEnd:
