@@ -30,6 +30,7 @@ public var documentFamily: Family {
     }
     .adding { DetachedTransactionSupport(isOpen: hasDisconnectedTransaction) }
     .adding { shellSupport }
+    .adding { GradingSupport.mongoDB }
     .adding { faultSupport }
 }
 

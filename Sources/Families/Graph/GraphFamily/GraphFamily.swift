@@ -18,6 +18,7 @@ public var graphFamily: Family {
     .adding { GraphSample() as any SampleWriter }
     .adding { activitySupport }
     .adding { shellSupport }
+    .adding { GradingSupport.neo4j }
     .adding { faultSupport }
     .adding { graphRaceSupport }
     .adding { outcomeSupport }

@@ -31,6 +31,7 @@ public var sqlFamily: Family {
     .adding { crashSupport }
     .adding { meterSupport }
     .adding { shellSupport }
+    .adding { GradingSupport.postgreSQL }
     .adding { faultSupport }
 }
 

@@ -24,6 +24,7 @@ public var searchFamily: Family {
     .adding { RaceSupport.search }
     .adding { OutcomeSupport.search }
     .adding { shellSupport }
+    .adding { GradingSupport.search }
     // A test finds the documents that were loaded for it, even without a refresh.
     .adding { CopySupport.filesOnly }
     .adding {

@@ -168,6 +168,7 @@ public final class Console {
         if let copy { try engine.execute(statement, as: copy, in: session) } else {
           try engine.execute(statement, in: session)
         }
+      if case .tag = outcome { notify(.tagged) }
       if let consumer = origin.consumer {
         printer.warn(outcome.notices)
         try consumer(outcome)

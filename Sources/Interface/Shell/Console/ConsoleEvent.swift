@@ -18,6 +18,8 @@ package final class EventHandler: ConsoleObserver {
 package enum ConsoleEvent {
   /// A statement or command is about to run in the session with this label.
   case started(String, label: String)
+  /// It has returned no data, but only a tag such as `SET`.
+  case tagged
   /// An engine has refused the statement with this error.
   case threw(EngineError)
   /// It has failed with this message.
