@@ -10,7 +10,7 @@ import Testing
     ---
     lesson: bank
     title: Bank
-    families: [sql, kv]
+    families: [sql, kv, doc, cypher, search]
     ---
     <!-- setup
     sql> CREATE TABLE t (id text PRIMARY KEY, n integer);
@@ -121,12 +121,42 @@ import Testing
         + "sql> SELECT count(*) FROM t;\n== 4\n-->\n"
         + "<!-- wrong\nsql/A> \(row)\nsql/B> \(timeout)\nsay: B has it.\n-->",
       solution: "sql/A> \(row)\nsql/A> \(timeout)"),
+    "pairs": exercise(
+      "<!-- query\nsql> INSERT INTO t VALUES ('d', 5);\n-->\n"
+        + "<!-- wrong\nsql> SELECT n, count(DISTINCT n) FROM t GROUP BY n;\nsay: Not distinct.\n-->",
+      solution: "sql> SELECT n, count(*) FROM t GROUP BY n;"),
+    "kinds": exercise(
+      "<!-- query\nlists: unordered\n-->",
+      solution: "sql> SELECT '2020-01-02'::date, 1e-5::float8, ARRAY[1, 2];"),
+    "total": "<!-- setup\ndoc> db.c.insertOne({})\n-->\n"
+      + exercise("<!-- query\n-->", solution: "doc> db.c.countDocuments()"),
+    "columns": exercise("<!-- query\ncolumns: ordered\n-->", solution: "sql> TABLE t;"),
+    "fields":
+      "<!-- setup\ndoc> db.c.insertMany([{_id: 1, k: 'a', n: 5}, {_id: 2, k: 'a', n: 2}])\n-->\n"
+      + exercise(
+        "<!-- query\ndoc> db.c.insertOne({_id: 3, k: 'b', n: 4})\n-->",
+        solution: "doc> db.c.aggregate([{$group: {_id: '$k', avg: {$avg: '$n'}}}])"),
+    "nodes": "<!-- setup\ncypher> CREATE (:P {n: 1})-[:K]->(:P {n: 2});\n-->\n"
+      + exercise(
+        "<!-- query\ncypher> CREATE (:P {n: 3});\n-->", solution: "cypher> MATCH (p:P) RETURN p.n;"),
+    "buckets": "<!-- setup\nsearch> PUT /i/_doc/1?refresh {\"n\": 1}\n-->\n"
+      + exercise(
+        "<!-- query\nsearch> PUT /i/_doc/2?refresh {\"n\": 2}\n-->",
+        solution: "search> \(terms("a", size: 9))"),
+    "harm": exercise(
+      "<!-- quiet -->\n<!-- check\nsql> SELECT sum(n) FROM t;\n== 206\n-->\n"
+        + "<!-- wrong\nsql> UPDATE t SET n = n + 1;\nsay: Only one row.\n-->",
+      solution: "sql> \(row)"),
     "example": "```console\nsql> SELECT sum(n) FROM t;\n```\n",
     "choice": "<!-- predict\nHow many?\n- 3 rows | Three.\n- 1 * | One.\n- None | No.\n-->\n"
       + exercise("<!-- check\nsql> SELECT count(*) FROM t;\n== 4\n-->", solution: "sql> \(row)"),
     "two": exercise("<!-- check\nkv> EXISTS x\n== (integer) 1\n-->", solution: "kv> SET x lesson")
       + exercise("<!-- check\nkv> EXISTS y\n== (integer) 1\n-->", solution: "kv> SET y 1"),
   ]
+
+  private static func terms(_ name: String, size: Int) -> String {
+    #"GET /i/_search {"aggs": {"\#(name)": {"terms": {"field": "n", "size": \#(size)}}}}"#
+  }
 
   private static let row = "INSERT INTO t VALUES ('d', 1);"
   private static let timeout = "SET lock_timeout = '1s';"
@@ -157,9 +187,13 @@ import Testing
     ("rival", ["UPDATE t SET n = -65 WHERE id = 'a';"], "The result is not"),
     ("twin", ["DECR stock"], "kv/rival> DECR stock kv> DECR stock"),
     ("query", ["SELECT id AS other FROM t WHERE n > 49 ORDER BY 1;"], "[x]"),
-    ("query", ["SELECT id FROM t ORDER BY 1;"], "on the lesson's data. extra: c"),
-    ("query", ["VALUES ('a'), ('b');"], "hidden data set. Expected: 50 counts. missing: d"),
-    ("query", ["SELECT id FROM t WHERE n >= 50 ORDER BY 1 DESC;"], "in the wrong order"),
+    (
+      "query", ["SELECT id FROM t ORDER BY 1;"],
+      "1 row too many on the lesson's data. With only this data: t (id, n): c | 5 It gives: c Expected: no rows"
+    ),
+    ("query", ["VALUES ('a'), ('b');"], "lacks 1 row on a second, hidden data set. Expected: 50"),
+    ("query", ["SELECT id FROM t WHERE n > 50 ORDER BY 1;"], "t (id, n): d | 50 It gives: no rows"),
+    ("query", ["SELECT id FROM t WHERE n >= 50 ORDER BY 1 DESC;"], "in reverse order"),
     ("ties", ["SELECT id FROM t ORDER BY n, id;"], "[x]"),
     ("ties", ["SELECT id FROM t ORDER BY n, id DESC;"], "[x]"),
     ("ties", ["SELECT id FROM t ORDER BY id;"], "in the wrong order on the lesson's data"),
@@ -191,7 +225,7 @@ import Testing
     ("observe", ["DROP TABLE t;", "SELECT 1;", "check"], "Expected: An insert fails."),
     ("query", ["DELETE FROM t;", "SELECT id FROM t WHERE n > 49 ORDER BY 1;"], "[x]"),
     ("tables", ["CREATE TABLE u (key int);", "CREATE TABLE v (k int);"], "column \"k\" specified"),
-    ("tables", ["CREATE TABLE u (j int);", "CREATE TABLE u (k int);"], "as its replacement"),
+    ("tables", ["CREATE TABLE u (j int);", "CREATE TABLE u (k int);"], "in place of your"),
     (
       "tables", ["CREATE TABLE u (k int);", "CREATE TABLE v (j int);", "CREATE TABLE v (k int);"],
       "[x]"
@@ -226,6 +260,42 @@ import Testing
       "crash", ["UPDATE t SET n = 0;", "UPDATE t SET n = ascii(id) * 60 - 5750;"],
       "Expected: c is unchanged."
     ),
+    // Values.
+    ("pairs", ["SELECT count(id) * 1.0 AS many, n FROM t GROUP BY 2;"], "[x]"),
+    ("pairs", ["SELECT n, count(*) + 1 AS many FROM t GROUP BY n;"], "in the column many"),
+    ("pairs", ["SELECT n, count(*) FROM t GROUP BY n UNION ALL VALUES (5, 1);"], "repeats 1 row"),
+    ("kinds", ["SELECT '2020-01-02'::timestamp, 0.00001, ARRAY[2.0, 1.0];"], "[x]"),
+    ("kinds", ["SELECT '2020-01-02 01:00'::timestamp, 0.00001, ARRAY[2, 1];"], "wrong values"),
+    ("columns", ["BEGIN; TABLE t; COMMIT;"], "[x]"),
+    ("columns", ["UPDATE t SET n = n RETURNING *;"], "is answered with a query"),
+    ("total", ["db.c.aggregate([{$group: {_id: null, n: {$sum: 1}}}])"], "[x]"),
+    ("total", ["db.c.find({}, {_id: 0, none: 1}).limit(1)"], "returns 0 columns"),
+    ("pairs", ["SELECT count(*) AS n, n AS count FROM t GROUP BY t.n;"], "different values"),
+    ("crash", ["UPDATE t SET n = n + 1;"], "b has 130. Found: 101 101"),
+    ("columns", ["SELECT n, id FROM t;"], "the right columns in the wrong order"),
+    (
+      "fields",
+      ["db.c.aggregate([{$group: {_id: '$k', m: {$avg: '$n'}}}, {$sort: {m: 1}}]).toArray()"], "[x]"
+    ),
+    (
+      "fields", ["db.c.aggregate([{$group: {_id: '$k', m: {$max: '$n'}}}])"],
+      "c (_id, k, n): 1 | a | 5 2 | a | 2 It gives: a | 5 Expected: a | 3.5"
+    ),
+    ("nodes", ["MATCH (p)--() RETURN p.n AS x;"], "relationships: no rows It gives: no rows"),
+    ("buckets", [terms("mine", size: 5)], "[x]"), ("buckets", [terms("a", size: 1)], "lacks 1 row"),
+    // The latest answer.
+    ("pairs", ["SELECT DISTINCT 1 AS one, n FROM t;"], "A likely cause: Not distinct."),
+    ("commit", ["TABLE t;", "SELEC;", "BEGIN;", "TABLE t;", "COMMIT;"], "It was empty."),
+    ("commit", [debit, "\\undo", "BEGIN;", "COMMIT;"], "It was empty."),
+    ("harm", ["TABLE t;", "UPDATE t SET n = 1 + t.n;"], "A likely cause: Only one row."),
+    ("harm", ["DELETE FROM t WHERE n = 5;", row], "would pass without DELETE FROM t"),
+    ("surplus", ["SET x 5", "SET y 5"], "Only y."),
+    (
+      "harm", ["TABLE t;", "UPDATE t SET n = n + 1;", "TABLE t;", "SELEC;", row],
+      "run only this: sql> INSERT"
+    ),
+    ("harm", ["\\undo"], "it has not run"), ("harm", [debit, "\\rewind 2"], "it has not run"),
+    ("harm", [debit, "\\undo"], "undone: UPDATE"),
     // Exploring.
     ("example", ["DELETE FROM t;", ""], "are undone: the lesson needs its own data here. sql>"),
     ("example", ["BEGIN;", "DELETE FROM t;", "sql/B", ""], "205"),
@@ -264,6 +334,23 @@ import Testing
     }
   }
 
+  @Test func `unread feedback goes when the next answer is typed`() throws {
+    let player = try start("query")
+    player.page.rowsMax = 6
+    try player.receive("SELECT g::text FROM generate_series(1, 9) g;")
+    _ = output.take()
+    player.page.rowsMax = 20
+    try player.receive("SELECT id FROM t WHERE n > 49 ORDER BY 1;")
+    #expect(output.text.contains("[x]") && !output.text.contains("Not yet"), "\(output.text)")
+  }
+
+  @Test func `an assignment shows no hidden rows`() throws {
+    let player = try start("query")
+    player.lesson.kind = .assignment
+    try player.receive("SELECT id FROM t WHERE n > 50 ORDER BY 1;")
+    #expect(output.text.contains("hidden") && !output.text.contains(/\bd\b/), "\(output.text)")
+  }
+
   @Test func `the checks see that a statement was canceled`() throws {
     let player = try start("cancel")
     try player.receive("TABLE t;")
@@ -289,6 +376,7 @@ import Testing
     #expect(
       expected.isEmpty ? !response.contains("Not yet") : response.contains(expected),
       "\(lines): \(response)")
-    #expect(response.contains("[x]") == (expected == "[x]"), "\(lines): \(response)")
+    let passes = expected == "[x]" || expected.hasPrefix("run only this")
+    #expect(response.contains("[x]") == passes, "\(lines): \(response)")
   }
 }

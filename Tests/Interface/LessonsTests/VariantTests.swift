@@ -99,7 +99,7 @@ import Testing
 
   @Test func `undoing the setup does not solve an incident`() throws {
     let text = reply(of: try tutor(seed: 2), to: "", "\\undo")
-    #expect(text.contains("cannot be undone") && !text.contains("[x]"), "\(text)")
+    #expect(text.contains("it has not run") && !text.contains("[x]"), "\(text)")
   }
 
   @Test func `every variant is tested`() {

@@ -12,6 +12,8 @@ import EngineAPI
 ///    can move, to the position of the one that it replaces.
 /// 3. It takes no change out of its transaction, unless a mistake was reported there.
 /// 4. It does not start in the middle of a known wrong answer that the learner has just given.
+/// 5. It leaves out a change only after feedback, if a later statement of its kind replaces it, or
+///    if another right answer begins with it.
 extension Attempt {
   /// Entries by their indexes. The correction starts at `restart`, which is one of them.
   private struct Reading {
@@ -30,17 +32,49 @@ extension Attempt {
       || !mistakes.isEmpty && !exercise.isQuiet
   }
 
-  /// The inputs of the likeliest reading that passes.
-  func correction(isRequested: Bool) throws(EngineError) -> [[Input]]? {
+  enum Correction {
+    case accepted([[Input]])
+    /// The answer would pass without this change, which the learner has not taken back.
+    case spoiled(by: Input)
+  }
+
+  /// The likeliest reading that passes.
+  func correction(isRequested: Bool) throws(EngineError) -> Correction? {
     let counts = Self.readingCountMax
     let limit =
       isRequested ? counts.requested : isLastEntryAnswer ? counts.unasked : counts.unlikely
+    var spoiler: Input?
     for reading in readings(isRequested: isRequested).prefix(limit) {
-      guard try keepsTransaction(reading) else { continue }
+      let dropped = firstUnexcusedChange(missingFrom: reading)
+      guard dropped == nil || spoiler == nil, try keepsTransaction(reading) else { continue }
       let answer = answer(at: reading.indexes)
-      if try judge.replay(answer).verdict == .passed { return answer.map(\.inputs) }
+      guard try judge.replay(answer).verdict == .passed else { continue }
+      if let dropped {
+        spoiler = entries[dropped].statements.first { !$0.isIdle }?.input
+        continue
+      }
+      let kept = answer.flatMap(\.statements).withoutUndone
+      let lean =
+        answer.dropLast().filter { !$0.isIdle && $0.statements.allSatisfy(kept.contains) }
+        + answer.suffix(1)
+      if lean.count < answer.count, try judge.replay(lean).verdict == .passed {
+        return .accepted(lean.map(\.inputs))
+      }
+      return .accepted(answer.map(\.inputs))
     }
-    return nil
+    return spoiler.map(Correction.spoiled)
+  }
+
+  /// Invariant 5.
+  private func firstUnexcusedChange(missingFrom reading: Reading) -> Int? {
+    let undo = entries.lastIndex { $0.statements.contains(where: \.input.goesBack) }
+    let excusedEnd = (([undo, lastFeedback] + mistakes).compactMap(\.self).max() ?? -1) + 1
+    return entries.indices.dropFirst(excusedEnd).first { index in
+      entries[index].isChange && !entries[index].isIdle && !reading.indexes.contains(index)
+        && !entries[index].isInTransaction
+        && !judge.startsRightAnswer(entries[...index].flatMap(\.statements))
+        && !reading.indexes.contains { $0 > index && entries[$0].verb == entries[index].verb }
+    }
   }
 
   /// The wrong answer in which the last entry replaces an earlier one of its kind, if it gets
@@ -76,7 +110,9 @@ extension Attempt {
   private func readings(isRequested: Bool) -> [Reading] {
     guard let last = entries.indices.last else { return [] }
     let changes = entries.indices.dropLast().filter { entries[$0].isChange }
-    guard exercise.queries.isEmpty || !changes.isEmpty else { return [] }
+    // A query that fails can have waited while the cluster changed.
+    let hasFailure = entries.dropLast().contains(where: \.output.hasFailed)
+    guard exercise.queries.isEmpty || !changes.isEmpty || hasFailure else { return [] }
     func reading(from restart: Int, after end: Int = 0) -> Reading {
       Reading(indexes: Array(0..<end) + (restart...last), restart: restart)
     }
@@ -130,10 +166,7 @@ extension Attempt {
 }
 
 extension TypedEntry {
-  /// The kind of its first statement, such as `select` or `db.orders.find`.
-  fileprivate var verb: String? {
-    statements.first?.input.text.prefix { !$0.isWhitespace && !"(;".contains($0) }.lowercased()
-  }
+  fileprivate var verb: String? { statements.first?.input.verb }
 
   fileprivate var text: [String] { statements.map(\.input.canonicalText) }
 }

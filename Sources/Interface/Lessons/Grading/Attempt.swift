@@ -13,8 +13,7 @@ struct Attempt {
   }
 
   private static let replacementNote =
-    "Your earlier try got in the way, so Loupe judged this statement as its replacement. "
-    + "`reset` clears that try."
+    "Loupe judged this statement in place of your earlier one, which `reset` would undo."
 
   let judge: Judge
   private(set) var entries: [TypedEntry] = []
@@ -24,7 +23,10 @@ struct Attempt {
   private(set) var wrongAnswer = 0..<0
   /// The first unmet goal; nil before the first statement.
   private(set) var goal: Verdict?
-  private var lastReported: Verdict?
+  /// The index of the last entry that got a "Not yet".
+  private(set) var lastFeedback: Int?
+  /// The last verdict that was shown, and whether that was after a mere look.
+  private var lastReported: (verdict: Verdict, wasIdle: Bool)?
   /// The last reply that was chosen by the state of the data, which outlasts an entry.
   private var lastGuess: String?
   var hintCount = 0
@@ -63,26 +65,48 @@ struct Attempt {
   mutating func review(leaving stage: LessonSandbox, isRequested: Bool) throws(EngineError)
     -> Review
   {
-    // The latest answer begins after the last mistake.
-    let start = mistakes.last { $0 < entries.count - 1 }.map { $0 + 1 } ?? 0
-    let (typed, latest) = (statements, entries[start...].flatMap(\.statements))
-    let whole = try judge.result(of: typed, leaving: stage)
+    let whole = try judge.result(of: statements, leaving: stage)
     guard whole.verdict != .passed else { return .passed }
     // Looking at a view or a help page is not an answer.
     guard isRequested || entries.last?.isInspection == false else { return .unchanged }
+    let review = try review(failing: whole, leaving: stage, isRequested: isRequested)
+    if case .notYet(let verdict, _) = review {
+      lastFeedback = entries.count - 1
+      lastReported = (verdict, entries.last?.isIdle == true)
+    }
+    return review
+  }
+
+  private mutating func review(
+    failing whole: Judge.Result, leaving stage: LessonSandbox, isRequested: Bool
+  ) throws(EngineError) -> Review {
+    // The latest answer begins after the last mistake.
+    let start = mistakes.last { $0 < entries.count - 1 }.map { $0 + 1 } ?? 0
+    let latest = entries[start...].flatMap(\.statements)
     let isStale = judge.prohibition(in: entries[..<start].flatMap(\.statements)) != nil
     let isNewFailure =
-      whole.verdict.isFailure && !isStale && whole.verdict.reason != lastReported?.reason
-    let isRightSoFar = judge.startsRightAnswer(typed)
-    let isOnTrack = isRightSoFar || judge.startsRightAnswer(latest) && !isNewFailure
+      whole.verdict.isFailure && !isStale && whole.verdict.reason != lastReported?.verdict.reason
+    let isRightSoFar = judge.startsRightAnswer(statements)
+    // In an investigation, a right first step is not blamed on an earlier try.
+    let isFirstStep =
+      exercise.isQuiet && entries.last?.output.hasFailed == false
+      && judge.startsRightAnswer(entries.last?.statements ?? [])
+    let isOnTrack =
+      isRightSoFar || !isNewFailure && (isFirstStep || judge.startsRightAnswer(latest))
     let isPending = whole.verdict.isPending
     var reply =
       isOnTrack && !isRequested ? nil : judge.reply(toStatementsOf: latest, isPending: isPending)
-    if reply != nil { wrongAnswer = start..<entries.count }
-    if !isRightSoFar, let inputs = try correction(isRequested: isRequested) {
-      return .corrected(inputs)
+    // The checks cannot see the effect of an open transaction.
+    let mayGuess = (isRequested || !isOnTrack) && !isPending && judge.prohibition(in: latest) == nil
+    let guess = try reply == nil && mayGuess ? guess(from: start, leaving: stage) : nil
+    if reply != nil || guess?.hasSameSteps == true { wrongAnswer = start..<entries.count }
+    switch try isRightSoFar ? nil : correction(isRequested: isRequested) {
+    case .accepted(let inputs)?: return .corrected(inputs)
+    case .spoiled(let input)? where reply == nil && guess == nil:
+      reply = "Your answer would pass without `\(input.text.collapsingWhitespace)`. \(Judge.retry)"
+    default: break
     }
-    if !isOnTrack, reply == nil || start > 0,
+    if !isOnTrack, reply == nil || start > 0, guess?.hasSameSteps != true || start > 0,
       let (answer, verdict) = try replacement(beating: whole)
     {
       goal = verdict
@@ -100,30 +124,44 @@ struct Attempt {
     }
     goal = verdict
     guard isRequested || !isOnTrack else { return .unchanged }
-    if reply == nil, judge.prohibition(in: latest) == nil {
-      // The checks cannot see the effect of an open transaction.
-      let guess = isPending ? nil : try judge.reply(toEffectOf: typed, leaving: stage)
-      if isRequested || guess != lastGuess { reply = guess.map { "A likely cause: \($0)" } }
-      lastGuess = guess
-    } else {
-      lastGuess = reply
-    }
+    // The state outlasts an entry, but each query is a new answer.
+    let isAboutLast = entries.last?.isIdle == false || mistakes.isEmpty
+    let isNewGuess =
+      isRequested || guess?.text != lastGuess && isAboutLast || !exercise.queries.isEmpty
+    lastGuess = reply ?? guess?.text
+    if reply == nil, isNewGuess { reply = guess.map { "A likely cause: \($0.text)" } }
     guard isRequested || reply != nil || isNews(verdict) else { return .unchanged }
     if reply != nil || verdict.isFailure { markMistake() }
-    lastReported = verdict
     return .notYet(verdict, reply: reply)
+  }
+
+  /// The known mistake with the effect of the latest answer alone, or else of the whole attempt.
+  private func guess(from start: Int, leaving stage: LessonSandbox) throws(EngineError)
+    -> (text: String, hasSameSteps: Bool)?
+  {
+    if start > 0, entries.last?.isIdle == false, !exercise.wrongAnswers.isEmpty {
+      let copy = try judge.start.copied()
+      let typed = answer(at: start..<entries.count).flatMap { copy.enter($0.inputs).statements }
+      // The replay lacks the earlier faults, so its state alone proves little.
+      if let found = try judge.reply(toEffectOf: typed, leaving: copy), found.hasSameSteps {
+        return found
+      }
+    }
+    return try judge.reply(toEffectOf: statements, leaving: stage)
   }
 
   private func isNews(_ verdict: Verdict) -> Bool {
     guard let last = entries.last else { return false }
-    let isNew = !exercise.queries.isEmpty || verdict.reason != lastReported?.reason
+    // What a look was told does not silence the verdict on an answer.
+    let known = lastReported?.wasIdle == true && !last.isIdle ? nil : lastReported?.verdict
+    let isNew = !exercise.queries.isEmpty || verdict.reason != known?.reason
     switch verdict {
     case .passed, .pending: return false
     case .failed: return isNew
     case .unmet:
       // An error is its own feedback.
       guard !exercise.isQuiet, !last.output.hasFailed else { return false }
-      return exercise.judgesOutput ? isNew : last.isChange && verdict != lastReported
+      return exercise.judgesOutput ? isNew : last.isChange && verdict != known
     }
   }
 }

@@ -2,125 +2,122 @@ import EngineAPI
 
 /// Query exercises: the learner's rows against the solution's, on visible and on hidden data.
 extension Judge {
+  /// The first data set on which a query is wrong.
+  private struct Miss {
+    let query: Exercise.Query
+    let isHidden: Bool
+    /// Nil if the query fails.
+    let difference: ResultDifference?
+    /// A copy with that data.
+    let stage: LessonSandbox
+  }
+
+  private var solutionQuery: Input? { exercise.solution.inputs.last { !$0.isCommand } }
+
+  /// Without hidden data, a learner could pass by typing the missing rows as constants.
+  private var hidesExpectedRows: Bool { exercise.queries.allSatisfy(\.hiddenData.isEmpty) }
+
   func queryMismatch(of attempt: [TypedStatement], on stage: LessonSandbox) throws(EngineError)
     -> Verdict?
   {
     guard !exercise.queries.isEmpty else { return nil }
     let noQuery = Verdict.unmet("This exercise is answered with a query.")
-    guard let typed = attempt.last(where: { !$0.input.isCommand }) else { return noQuery }
+    guard let typed = attempt.lastQuery, !typed.hasChangedData else { return noQuery }
+    guard let miss = try firstMiss(of: typed.input, on: stage) else { return nil }
+    let dataSetText = miss.isHidden ? "on a second, hidden data set" : "on the lesson's data"
+    guard let difference = miss.difference else {
+      // Only a change, such as an insert, fails when it runs again.
+      if !miss.isHidden, !typed.hasFailed { return noQuery }
+      return .unmet(
+        "Your statement fails \(dataSetText).",
+        evidence: miss.isHidden ? Verdict.excerpt(miss.stage.run(typed.input).lines) : [])
+    }
+    guard difference.kind != .columns else {
+      return .unmet(
+        "Your statement \(difference.summary(for: typed.input.text)).", details: difference.lines)
+    }
+    let want = miss.isHidden ? miss.query.want.map { " Expected: \($0)" } ?? "" : ""
+    let reason =
+      "Your statement \(difference.summary(for: typed.input.text)) \(dataSetText).\(want)"
+    if miss.isHidden { return .failed(reason, evidence: difference.lines) }
+    return .unmet(
+      reason, evidence: hidesExpectedRows ? difference.extraLines : difference.lines,
+      details: difference.lines)
+  }
+
+  /// Evidence for a learner, which is too slow to find for every verdict.
+  /// - Returns: nil if there is none that is better than the verdict's own.
+  func counterexample(to answer: Input, on stage: LessonSandbox) throws(EngineError) -> [String]? {
+    guard !hidesExpectedRows, let solution = solutionQuery,
+      let miss = try firstMiss(of: answer, on: stage), let difference = miss.difference,
+      difference.kind != .columns
+    else { return nil }
+    // The solution must give the same result here, where its earlier statements have not run.
+    // Rows alone would not explain the effect of a fault.
+    if !miss.isHidden || !miss.query.hiddenData.contains(where: \.isCommand),
+      miss.stage.result(of: solution, in: miss.query)?.rows == difference.expected.rows,
+      let found = try Counterexample(for: answer, against: solution, in: miss.query, on: miss.stage)
+    {
+      return found.lines
+    }
+    guard miss.isHidden else { return nil }
+    let data = Verdict.excerpt(miss.query.hiddenData.flatMap(\.lines))
+    return ["The hidden data:"] + data.map { "  \($0)" } + difference.lines
+  }
+
+  /// A statement's result on each data set; nil where it fails.
+  func results(of input: Input, on stage: LessonSandbox) throws(EngineError) -> [QueryResult?] {
+    var results: [QueryResult?] = []
+    for query in exercise.queries {
+      let copy = try stage.copied()
+      results.append(copy.result(of: input, in: query))
+      for hidden in query.hiddenData { _ = copy.run(hidden) }
+      results.append(
+        query.hiddenData.isEmpty ? results.last ?? nil : copy.result(of: input, in: query))
+    }
+    return results
+  }
+
+  private func firstMiss(of answer: Input, on stage: LessonSandbox) throws(EngineError) -> Miss? {
+    if expectedResults == nil, let solutionQuery {
+      expectedResults = try results(of: solutionQuery, on: solvedState())
+    }
     for (index, query) in exercise.queries.enumerated() {
       let copy = try stage.copied()
       for isHidden in [false, true] where !isHidden || !query.hiddenData.isEmpty {
         if isHidden { for input in query.hiddenData { _ = copy.run(input) } }
-        let answer = copy.run(typed.input)
-        let dataSetText = isHidden ? "on a second, hidden data set" : "on the lesson's data"
-        guard !answer.hasFailed else {
-          // Only a change, such as an insert, fails when it runs again.
-          if !isHidden, !typed.hasFailed { return noQuery }
-          return .unmet(
-            "Your statement fails \(dataSetText).",
-            evidence: isHidden ? Verdict.excerpt(answer.lines) : [])
+        guard let result = copy.result(of: answer, in: query) else {
+          return Miss(query: query, isHidden: isHidden, difference: nil, stage: copy)
         }
-        let expected = try solutionOutput(query: index, isHidden: isHidden)
-        let (rows, expectedRows) = (query.rows(answer.lines), query.rows(expected))
-        guard let (problem, evidence) = query.difference(rows, from: expectedRows) else { continue }
-        if rows.sorted() == expectedRows.sorted(), let count = expected.columnCount,
-          try differsOnlyInTies(rows, columnCount: count, query, isHidden: isHidden)
+        let expected = expectedResults?[2 * index + (isHidden ? 1 : 0)] ?? QueryResult(lines: [])
+        guard let difference = ResultDifference(result, from: expected, in: query) else { continue }
+        if difference.kind == .order,
+          try differsOnlyInTies(difference.found, query, isHidden: isHidden)
         {
           continue
         }
-        if let found = answer.lines.columnCount, let count = expected.columnCount, found != count {
-          return .unmet(
-            "Your statement returns \(counted(found, "column")), but the task asks for \(count).",
-            details: evidence)
-        }
-        let want = isHidden ? query.want.map { " Expected: \($0)" } ?? "" : ""
-        let reason = "Your statement \(problem) \(dataSetText).\(want)"
-        if isHidden { return .failed(reason, evidence: evidence) }
-        // Without hidden data, a learner could pass by typing the missing rows as constants.
-        let isSecret = exercise.queries.allSatisfy(\.hiddenData.isEmpty)
-        return .unmet(
-          reason, evidence: evidence.filter { !isSecret || $0.hasPrefix("extra:") },
-          details: evidence)
+        return Miss(query: query, isHidden: isHidden, difference: difference, stage: copy)
       }
     }
     return nil
   }
 
-  private func differsOnlyInTies(
-    _ rows: [String], columnCount: Int, _ query: Exercise.Query, isHidden: Bool
-  ) throws(EngineError) -> Bool {
-    guard let solution = exercise.solution.inputs.last(where: { !$0.isCommand }) else {
-      return false
-    }
+  private func differsOnlyInTies(_ found: QueryResult, _ query: Exercise.Query, isHidden: Bool)
+    throws(EngineError) -> Bool
+  {
+    guard let solution = solutionQuery, !found.names.isEmpty else { return false }
     let copy = try solvedState().copied()
     if isHidden { for input in query.hiddenData { _ = copy.run(input) } }
-    let results = [false, true].compactMap { descending -> [String]? in
+    let results = [false, true].compactMap { descending -> QueryResult? in
       guard
         let text = RowTies.breakingTies(
-          in: solution.text, columnCount: columnCount, descending: descending)
+          in: solution.text, columnCount: found.columnCount, descending: descending)
       else { return nil }
       var input = solution
       input.text = text
-      let result = copy.run(input)
-      return result.hasFailed ? nil : query.rows(result.lines)
+      return copy.result(of: input, in: query)
     }
     return results.count == 2
-      && RowTies.isInOrder(rows, ascending: results[0], descending: results[1])
-  }
-
-  private func solutionOutput(query index: Int, isHidden: Bool) throws(EngineError) -> [String] {
-    let key = 2 * index + (isHidden ? 1 : 0)
-    if let known = expectedOutputs[key] { return known }
-    guard let statement = exercise.solution.inputs.last(where: { !$0.isCommand }) else { return [] }
-    let copy = try solvedState().copied()
-    expectedOutputs[2 * index] = copy.run(statement).lines
-    for input in exercise.queries[index].hiddenData { _ = copy.run(input) }
-    expectedOutputs[2 * index + 1] = copy.run(statement).lines
-    return expectedOutputs[key] ?? []
-  }
-}
-
-extension [String] {
-  /// The number of columns, if these lines of output are a table.
-  fileprivate var columnCount: Int? {
-    first { $0.hasPrefix("--") && $0.allSatisfy("-+".contains) }.map { $0.count { $0 == "+" } + 1 }
-  }
-}
-
-extension Exercise.Query {
-  /// The rows to compare, normalized to ignore row positions and numeric scale.
-  fileprivate func rows(_ output: [String]) -> [String] {
-    output.resultRows.filter { only?.matches($0) != false }.map { row in
-      let words = row.trimmingSuffix { $0 == "," }.split(separator: " ")
-      let isIndex = { (word: Substring) in word.hasSuffix(")") && Int(word.dropLast()) != nil }
-      return words.drop(while: isIndex).map { word in
-        guard word.contains("."), !word.contains(where: \.isLetter), Double(word) != nil else {
-          return String(word)
-        }
-        return String(word.trimmingSuffix { $0 == "0" }.trimmingSuffix { $0 == "." })
-      }.joined(separator: " ")
-    }
-  }
-
-  fileprivate func difference(_ rows: [String], from expected: [String])
-    -> (problem: String, evidence: [String])?
-  {
-    func surplus(of rows: [String], over others: [String]) -> [String] {
-      var counts = Dictionary(others.map { ($0, 1) }, uniquingKeysWith: +)
-      return rows.filter { row in
-        counts[row, default: 0] -= 1
-        return counts[row, default: 0] < 0
-      }
-    }
-    let missing = surplus(of: expected, over: rows).map { "missing: \($0)" }
-    let extra = surplus(of: rows, over: expected).map { "extra:   \($0)" }
-    if !missing.isEmpty || !extra.isEmpty {
-      return ("gives a different result", Verdict.excerpt(missing) + Verdict.excerpt(extra))
-    }
-    guard isOrdered, rows != expected else { return nil }
-    return (
-      "gives the right rows in the wrong order", Verdict.excerpt(["expected order:"] + expected)
-    )
+      && RowTies.isInOrder(found.rows, ascending: results[0].rows, descending: results[1].rows)
   }
 }

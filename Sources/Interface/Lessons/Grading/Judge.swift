@@ -10,9 +10,6 @@ import Workbench
 /// 3. Tests run from the cheapest to the most expensive, and the first failure ends them.
 /// 4. The same statements from the start get the same verdict, so a replay can reuse it.
 final class Judge {
-  /// The output of each check, by which a known answer is recognized.
-  typealias Findings = [[LessonSandbox.StatementOutput]]
-
   struct Result {
     var verdict = Verdict.passed
     /// Whether the answer's last statement failed.
@@ -27,10 +24,11 @@ final class Judge {
   // Computed on first use.
   private var solved: LessonSandbox?
   private var initialOutputs: [Int: [LessonSandbox.StatementOutput]] = [:]
-  var wrongFindings: [Findings] = []
-  /// The checks' output at intermediate stages of a correct answer.
-  var promisingFindings: [Findings]?
-  var expectedOutputs: [Int: [String]] = [:]
+  var wrongEffects: [AnswerEffect] = []
+  /// Those of the beginnings of right answers.
+  var promisingEffects: [AnswerEffect]?
+  /// The solution's, as ``results(of:on:)`` lists them.
+  var expectedResults: [QueryResult?]?
   /// By the lines of an answer.
   private var results: [[String]: Result] = [:]
 
@@ -84,7 +82,7 @@ final class Judge {
       return Self.pending(label)
     }
     if let verdict = missingObservation(in: attempt.withLateOutput) { return verdict }
-    let last = attempt.lastStatement
+    let last = exercise.queries.isEmpty ? attempt.lastStatement : attempt.lastQuery?.input
     if let verdict = try queryMismatch(of: attempt, on: stage) { return verdict }
     for group in exercise.checkGroups {
       let failure = try failure(of: group, on: stage.copied(), last: last)
@@ -151,7 +149,9 @@ final class Judge {
       let initial = try check.tests.contains(.unchanged) ? initialOutput(of: checks)[index] : nil
       guard check.accepts(answer, initial: initial?.lines) else {
         let error = statements.compactMap(\.error).first
-        return (index, .mismatch(check, found: answer.lines, error: error))
+        return (
+          index, .mismatch(check, found: answer.lines, error: error, showsValues: !exercise.isQuiet)
+        )
       }
     }
     return nil

@@ -35,16 +35,17 @@ enum RowTies {
   }
 
   /// Whether `rows` differs from the two results only within groups of tied rows.
-  static func isInOrder(_ rows: [String], ascending: [String], descending: [String]) -> Bool {
+  static func isInOrder<Row: Hashable>(_ rows: [Row], ascending: [Row], descending: [Row]) -> Bool {
     guard rows.count == ascending.count, rows.count == descending.count else { return false }
-    var (start, surplus) = (0, [String: Int]())
+    var (start, surplus) = (0, [Row: Int]())
     for index in rows.indices {
       for (row, change) in [(ascending[index], 1), (descending[index], -1)] {
         let count = surplus[row, default: 0] + change
         surplus[row] = count == 0 ? nil : count
       }
       guard surplus.isEmpty else { continue }
-      guard rows[start...index].sorted() == ascending[start...index].sorted() else { return false }
+      let group = Array(rows[start...index])
+      guard group.surplus(over: Array(ascending[start...index])).isEmpty else { return false }
       start = index + 1
     }
     return start == rows.count

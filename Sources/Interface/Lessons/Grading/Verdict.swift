@@ -36,15 +36,25 @@ enum Verdict: Equatable {
     return (reason.map { [$0] } ?? []) + shown.map { "  \($0)" }
   }
 
-  /// A failed check. Of its output, the learner sees only an error's message, and the guarantees
-  /// that were violated.
-  static func mismatch(_ check: Exercise.Check, found output: [String], error: String?) -> Verdict {
+  /// A failed check. The learner sees an error's message, and the guarantees that were violated.
+  /// - Parameter showsValues: whether they also see a few rows that differ from the expected ones.
+  static func mismatch(
+    _ check: Exercise.Check, found output: [String], error: String?, showsValues: Bool
+  ) -> Verdict {
+    let rows = output.resultRows
+    let comparesRows = check.tests.contains { if case .rows = $0 { true } else { false } }
+    // A bare truth value says no more than the goal.
+    let hasValues =
+      showsValues && comparesRows && error == nil && !check.input.isCommand && rows.count <= 6
+      && !rows.contains { ["t", "f", "true", "false", "TRUE", "FALSE"].contains($0) }
+    let found = rows.isEmpty ? ["no rows"] : rows
+    let values = zip(0..., found).map { ($0 == 0 ? "Found: " : "       ") + $1 }
     let goal = check.want.map { "Expected: \($0)" }
     let message = error?.split(whereSeparator: \.isNewline).first?.replacing("`", with: "'")
     return .unmet(
       (goal ?? "The result is not the one that the exercise asks for.")
         + (message.map { " The check failed with an error: `\($0)`." } ?? ""),
-      evidence: excerpt(output.verdicts.filter { $0.contains("violated") }),
+      evidence: hasValues ? values : excerpt(output.verdicts.filter { $0.contains("violated") }),
       details: check.input.lines + excerpt(output.verdicts.isEmpty ? output : output.verdicts))
   }
 

@@ -12,6 +12,8 @@ struct Exercise: Equatable, Sendable {
   /// Compares the rows of the learner's last statement with those of the solution.
   struct Query: Equatable, Sendable {
     var isOrdered: Bool
+    var hasOrderedColumns = false
+    var hasUnorderedLists = false
     var want: String?
     /// Selects the output lines that are compared.
     var only: TextPattern?
@@ -53,6 +55,10 @@ struct Exercise: Equatable, Sendable {
   /// The exercise's position in its lesson, from 1.
   var number: Int
   var line: Int
+  /// Its weight in the marks of an assignment.
+  var points = 1
+  /// In a handout, the prompt at which the solution begins.
+  var prompt: Input.Address?
   /// The learner is expected to investigate first, so an unchanged verdict is not repeated.
   var isQuiet = false
   /// Checks that run in order on one copy of the learner's state.
@@ -76,6 +82,12 @@ struct Exercise: Equatable, Sendable {
 
   /// Whether the results of the learner's statements count, and not only their effect.
   var judgesOutput: Bool { !queries.isEmpty || !observations.isEmpty }
+
+  /// In an investigation, the solution's session or node would point at the cause.
+  func startingPrompt(in family: String?) -> Input.Address? {
+    guard let first = solution.inputs.first else { return prompt }
+    return isQuiet ? (first.address?.family ?? family).map(Input.Address.init) : first.address
+  }
 
   var canBeJudged: Bool {
     !(checkGroups.isEmpty && queries.isEmpty && survivals.isEmpty && observations.isEmpty)

@@ -142,6 +142,12 @@ extension LessonParser {
     while let index = rest.first {
       if let want = take("want", from: &rest) {
         query.want = [query.want, want].compactMap(\.self).joined(separator: " ")
+      } else if let columns = take("columns", from: &rest) {
+        if columns != "ordered" { recordMistake("expected 'columns: ordered'", at: index) }
+        query.hasOrderedColumns = true
+      } else if let lists = take("lists", from: &rest) {
+        if lists != "unordered" { recordMistake("expected 'lists: unordered'", at: index) }
+        query.hasUnorderedLists = true
       } else if let only = take("only", from: &rest) {
         query.only = pattern(only, at: index)
       } else {

@@ -15,7 +15,9 @@ import EngineAPI
 struct LessonParser {
   static let closingTitle = "Recap"
   static let variantCountMax = 20
-  private static let publishedComments = ["setup", "view", "predict", "variant", "panes", "play"]
+  private static let publishedComments = [
+    "setup", "view", "predict", "variant", "panes", "play", "points", "prompt",
+  ]
   private static let comments =
     publishedComments + ["quiet", "probe"] + exerciseBlocks.keys.sorted()
 
@@ -36,6 +38,8 @@ struct LessonParser {
   private(set) var namedVariants: Set<Int> = []
   /// The lines that the students' copy of an assignment omits.
   private(set) var secretLines: Set<Int> = []
+  /// By an exercise's number: the first line of its solution.
+  private(set) var solutionLines: [Int: Int] = [:]
   /// The lines on which a comment starts inside text, where it is read as part of the text.
   private(set) var embeddedCommentLines: Set<Int> = []
   /// The student's seed, which selects the front matter's `values`.
@@ -200,7 +204,10 @@ struct LessonParser {
     let body = start + 1..<max(start + 1, end)
     let option = words.dropFirst().filter { $0 != "-->" }.joined(separator: " ")
     if !Self.publishedComments.contains(words.first ?? "") { secretLines.formUnion(start...end) }
-    let isRemark = ["play", "probe"].contains(words.first) && !option.isEmpty
+    let isRemark =
+      ["play", "probe"].contains(words.first) && !option.isEmpty
+      || ["points", "prompt"].contains(words.first) && option.contains(" ")
+    if isRemark { secretLines.formUnion(start...end) }
     let known =
       Self.comments + (lesson.kind == .lab || lesson.kind == .handout ? Self.labBlocks : [])
     guard let kind = words.first, known.contains(kind), !isRemark else {
@@ -218,7 +225,7 @@ struct LessonParser {
       recordMistake("'-->' must be on a line of its own", at: end)
     }
     if Self.labBlocks.contains(kind) { return readLabBlock(kind, option: option, body) }
-    if ["variant", "quiet", "panes", "play"].contains(kind) {
+    if ["variant", "quiet", "panes", "play", "points", "prompt"].contains(kind) {
       if end > start { recordMistake("'<!-- \(kind) -->' must be on a single line", at: start) }
       return readMarker(kind, option: option, at: start)
     }
@@ -253,6 +260,12 @@ struct LessonParser {
       {
         recordMistake("'<!-- play -->' must be just before a console block", at: start)
       }
+    case "points":
+      guard let points = Int(option), (0...1000).contains(points) else {
+        return recordMistake("'points' takes a whole number from 0 to 1000", at: start)
+      }
+      changeExercise(at: start) { $1.points = points }
+    case "prompt": changeExercise(at: start) { $1.prompt = .init(label: option) }
     default:
       if !option.isEmpty { recordMistake("expected '<!-- quiet -->'", at: start) }
       changeExercise(at: start) { $1.isQuiet = true }
@@ -317,7 +330,10 @@ struct LessonParser {
       index = fence
       let range = skipFence()
       let remark = lines[min(index, end)..<end].joined(separator: " ").collapsingWhitespace
-      changeExercise(at: start) { ($1.solution, $1.remark) = ($0.consoleBlock(range), remark) }
+      changeExercise(at: start) { parser, exercise in
+        (exercise.solution, exercise.remark) = (parser.consoleBlock(range), remark)
+        parser.solutionLines[exercise.number] = start
+      }
     } else if title.hasPrefix("Hint") {
       let hint = text.dropFirst("<details><summary></summary>".count + title.count)
       changeExercise(at: start) { $1.hints.append(hint.collapsingWhitespace) }

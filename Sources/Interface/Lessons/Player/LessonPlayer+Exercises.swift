@@ -24,12 +24,43 @@ extension LessonPlayer {
     }
     stop = .exercise(attempt)
     if case .corrected(let answer) = review { return try accept(answer, for: attempt) }
-    if let entry { show(entry) }
-    if case .notYet(let verdict, let reply) = review {
-      show(verdict, reply: reply)
-      offerQueryView(after: attempt)
+    guard review != .passed else {
+      if let entry { show(shortened(entry)) }
+      return try pass(attempt.exercise)
     }
-    if review == .passed { try pass(attempt.exercise) }
+    try page.showFeedback { () throws(EngineError) in
+      guard case .notYet(let verdict, let reply) = review else {
+        if let entry { show(entry) }
+        return
+      }
+      let evidence = try evidence(for: verdict, on: attempt)
+      // Without evidence, the entry may have been a look at the data.
+      let isAnswer = !attempt.exercise.queries.isEmpty && !evidence.isEmpty
+      if let entry { show(isAnswer ? shortened(entry) : entry) }
+      show(verdict, reply: reply, evidence: evidence)
+      // The view would show the visible data, on which the query is right.
+      if !verdict.isFailure { offerQueryView(after: attempt) }
+    }
+  }
+
+  /// Leaves room for the verdict under an answer's result.
+  private func shortened(_ entry: TypedEntry) -> TypedEntry {
+    guard let rowsMax = page.rowsMax, case let count = max(4, rowsMax - 8),
+      entry.output.lines.count > count + 1
+    else { return entry }
+    var entry = entry
+    let more = painted("… \(entry.output.lines.count - count) more lines", .dim)
+    entry.output.lines = entry.output.lines.prefix(count) + [more]
+    return entry
+  }
+
+  private func evidence(for verdict: Verdict, on attempt: Attempt) throws(EngineError) -> [String] {
+    // An assignment's hidden rows stay hidden.
+    guard lesson.kind != .assignment else { return [] }
+    guard !attempt.exercise.queries.isEmpty, !verdict.evidence.isEmpty,
+      let answer = attempt.statements.lastQuery?.input
+    else { return verdict.evidence }
+    return try attempt.judge.counterexample(to: answer, on: sandbox) ?? verdict.evidence
   }
 
   private func offerQueryView(after attempt: Attempt) {
@@ -48,7 +79,7 @@ extension LessonPlayer {
         + "run only this:")
     let entries = answer.map(enter)
     page.show(entries.flatMap(\.statements).flatMap(\.input.lines).map { painted($0, .accent) })
-    if let last = entries.last { show(last) }
+    if let last = entries.last { show(shortened(last)) }
     try pass(attempt.exercise)
   }
 
@@ -59,7 +90,7 @@ extension LessonPlayer {
     stop = .exercise(Attempt(judge: attempt.judge, hintCount: attempt.hintCount))
   }
 
-  private func show(_ verdict: Verdict, reply: String?) {
+  private func show(_ verdict: Verdict, reply: String?, evidence: [String]) {
     isGoalOnPage = true
     var reason = verdict.reason ?? ""
     if let reply, !reason.hasPrefix(reply) {
@@ -67,12 +98,12 @@ extension LessonPlayer {
       reason = "\(reply) \(reason)"
     }
     // After a long schedule, the way forward comes last.
-    let endsWithRetry = !verdict.evidence.isEmpty && reason.contains(Judge.retry)
+    let endsWithRetry = !evidence.isEmpty && reason.contains(Judge.retry)
     if endsWithRetry { reason = reason.replacing(Judge.retry, with: "") }
     defer { if endsWithRetry { showParagraph(Judge.retry) } }
     page.show([""] + Prose(["**Not yet.** \(reason)"], in: presentation).lines)
     page.show(
-      verdict.evidence.map { TextWidth.fitting("  \($0)", columns: 3 * presentation.width) } + [""])
+      evidence.map { TextWidth.fitting("  \($0)", columns: 3 * presentation.width) } + [""])
   }
 
   /// Whether the rest of the step needs the lesson's own data.

@@ -89,6 +89,10 @@ extension LessonPlayer {
   private func runLearnerInput(_ text: String) throws(EngineError) {
     var inputs = copiedInputs(in: text) ?? [Input(text: text)]
     for index in inputs.indices { inputs[index].isRestricted = lesson.kind == .handout }
+    guard try !undoesSetup(inputs) else {
+      return showParagraph(
+        "That would undo the exercise's own data, so it has not run. `reset` starts again.")
+    }
     let entry = enter(inputs)
     warnedCommand = nil
     guard case .exercise(var attempt) = stop, stage == nil else { return show(entry) }
@@ -96,6 +100,19 @@ extension LessonPlayer {
     stop = .exercise(attempt)
     guard lesson.kind != .handout, !configuration.budget.interrupt.isSet else { return show(entry) }
     try review(showing: entry)
+  }
+
+  /// Whether inputs would go back beyond the start of the exercise, which does not ask for that.
+  private func undoesSetup(_ inputs: [Input]) throws(EngineError) -> Bool {
+    guard case .exercise(let attempt) = stop,
+      inputs.contains(where: \.goesBack),
+      !attempt.exercise.solution.inputs.contains(where: \.goesBack)
+    else { return false }
+    let trial = try sandbox.copied().enter(inputs).statements
+    return (attempt.statements + trial).withoutUndone.contains { typed in
+      trial.contains(typed) && typed.restoresEarlierState
+        && (attempt.exercise.isQuiet || typed.output.contains { $0.hasPrefix("undone: ") })
+    }
   }
 
   func copiedInputs(in text: String) -> [Input]? {

@@ -8,6 +8,7 @@ public final class Page {
     /// One line, or several that appear together; nil for room that the footer needs.
     var text: String?
     var rowsNeeded = 0
+    var isFeedback = false
   }
 
   private let output: any TextOutput
@@ -16,6 +17,7 @@ public final class Page {
   /// Lines that are held back until the next key press.
   private var pendingLines: ArraySlice<Line> = []
   private var rowsShown = 0
+  private var showsFeedback = false
   /// Whether the output ends with a blank line, so that the next block needs no separator.
   private(set) var endsWithBlank = true
   /// The number of rows that may be written between key presses; nil disables paging.
@@ -53,9 +55,16 @@ public final class Page {
   /// - Parameter isUnbroken: whether the lines must appear together.
   func show(_ lines: [String], isUnbroken: Bool = false) {
     guard !lines.isEmpty else { return }
-    pendingLines +=
-      isUnbroken ? [Line(text: lines.joined(separator: "\n"))] : lines.map { Line(text: $0) }
+    let texts = isUnbroken ? [lines.joined(separator: "\n")] : lines
+    pendingLines += texts.map { Line(text: $0, isFeedback: showsFeedback) }
     writePendingLines()
+  }
+
+  /// What is shown meanwhile is about one answer. Its unread part goes when the next is typed.
+  func showFeedback(_ show: () throws(EngineError) -> Void) throws(EngineError) {
+    showsFeedback = true
+    defer { showsFeedback = false }
+    try show()
   }
 
   /// Shows lines, and any that are held back, without pausing.
@@ -78,7 +87,10 @@ public final class Page {
   /// - Parameter isTyped: whether the learner typed a line, which is now on the screen.
   func resume(isTyped: Bool) {
     rowsShown = 0
-    if isTyped { endsWithBlank = false }
+    if isTyped {
+      endsWithBlank = false
+      pendingLines.removeAll(where: \.isFeedback)
+    }
     writePendingLines()
   }
 

@@ -154,11 +154,22 @@ final class LessonSandbox {
   /// Runs an input as if a learner had typed it, and reports each statement in it.
   func type(_ input: Input) -> (answer: StatementOutput, statements: [TypedStatement]) {
     var (statements, shown, isInResult) = ([TypedStatement](), "", false)
+    var before = (changes: newestChanges, sessions: [String]())
     func endResult() {
       let text = output.take()
       shown += text
-      if isInResult { statements[statements.count - 1].output = Self.lines(of: text.withoutColors) }
-      isInResult = false
+      guard exchange(&isInResult, with: false), var typed = statements.popLast() else { return }
+      // An error can abort the transaction that it is in.
+      let isInTransaction = openTransactions.contains { $0 == typed.input.address?.label }
+      typed.output = Self.lines(of: text.withoutColors)
+      typed.hasChangedData = !typed.hasFailed && newestChanges != before.changes
+      let isRead = !typed.isTagged && !text.isEmpty && !typed.hasChangedData
+      typed.isIdle =
+        typed.input.isCommand
+        ? typed.input.hasNoEffect || typed.hasFailed
+        : sessionStates(of: typed.input.address?.label) == before.sessions
+          && (typed.hasFailed ? !isInTransaction : isRead)
+      statements.append(typed)
     }
     console.observers.append(
       EventHandler { event in
@@ -170,9 +181,10 @@ final class LessonSandbox {
               input: Input(
                 address: .init(label: label), text: text.trimmed, isRestricted: input.isRestricted))
           )
-          isInResult = true
+          (isInResult, before) = (true, (self.newestChanges, self.sessionStates(of: label)))
         case .failed(let message):
           if isInResult { statements[statements.count - 1].error = message }
+        case .tagged: if isInResult { statements[statements.count - 1].isTagged = true }
         case .willShowWatched: endResult()
         case .comment, .verdict, .threw: break
         }
@@ -210,6 +222,38 @@ final class LessonSandbox {
     return entry
   }
 
+  // MARK: - Values
+
+  var gradingSupport: GradingSupport {
+    console.workbench.current.family?.support(GradingSupport.self) ?? GradingSupport()
+  }
+
+  /// The values that a statement returns at the current prompt; nil if it fails or has only text.
+  func values(of text: String) -> QueryResult? {
+    QuietStatement.outcome(of: text, on: console.workbench).flatMap {
+      try? QueryResult($0, gradingSupport)
+    }
+  }
+
+  /// What a query exercise compares; nil if the statement fails.
+  func result(of input: Input, in query: Exercise.Query) -> QueryResult? {
+    if query.only == nil, (try? go(to: input)) != nil, let values = values(of: input.text) {
+      return query.hasUnorderedLists ? values.ignoringOrderOfLists : values
+    }
+    let output = run(input)
+    guard !output.hasFailed else { return nil }
+    return QueryResult(lines: output.lines.resultRows.filter { query.only?.matches($0) != false })
+  }
+
+  /// Nil if the results are the same, or if either statement fails.
+  func difference(of answer: Input, from solution: Input, in query: Exercise.Query)
+    -> ResultDifference?
+  {
+    guard let found = result(of: answer, in: query), let expected = result(of: solution, in: query)
+    else { return nil }
+    return ResultDifference(found, from: expected, in: query)
+  }
+
   // MARK: - State
 
   private var newestChanges: [UInt64] {
@@ -224,6 +268,13 @@ final class LessonSandbox {
 
   /// The labels of the sessions that are in a transaction.
   var openTransactions: [String] { sessions.filter(\.isInTransaction).map(\.label) }
+
+  /// The transactions and waits of all sessions, and the settings of one.
+  private func sessionStates(of label: String?) -> [String] {
+    let own = sessions.first { $0.label == label }
+    return openTransactions + sessions.filter(\.isWaiting).map { "waiting " + $0.label }
+      + (own?.session.restoreStatements ?? ["in use"])
+  }
 
   /// Whether the session of an input is still waiting for its previous statement.
   func isWaiting(_ input: Input) -> Bool {

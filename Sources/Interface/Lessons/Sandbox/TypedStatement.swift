@@ -7,6 +7,11 @@ struct TypedStatement: Equatable {
   var output: [String] = []
   /// The message of its error.
   var error: String?
+  /// Whether it has changed nothing, as a look at the data or a typo does.
+  var isIdle = false
+  var hasChangedData = false
+  /// Whether it has returned only a tag, such as `COMMIT`.
+  var isTagged = false
 
   var hasFailed: Bool { error != nil }
 
@@ -28,6 +33,8 @@ struct TypedEntry {
   /// Whether it failed before a statement could start, as in a session that waits for a lock.
   var isRefused: Bool { statements.isEmpty && output.hasFailed }
 
+  var isIdle: Bool { !statements.isEmpty && statements.allSatisfy(\.isIdle) }
+
   /// Whether it only displayed something, or changed the prompt.
   var isInspection: Bool { !isRefused && statements.allSatisfy(\.input.isInspection) }
 }
@@ -35,6 +42,9 @@ struct TypedEntry {
 extension [TypedStatement] {
   /// The last statement that is not a backslash command.
   var lastStatement: Input? { last { !$0.input.isCommand }?.input }
+
+  /// The statement that answers a query exercise.
+  var lastQuery: TypedStatement? { withoutUndone.last { !$0.input.isCommand && !$0.isTagged } }
 
   /// The statements without each `\undo` and the statement that it reversed.
   var withoutUndone: [TypedStatement] {

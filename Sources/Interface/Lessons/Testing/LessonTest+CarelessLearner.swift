@@ -18,7 +18,8 @@ extension LessonTest {
     if !attempt.judge.startsRightAnswer(attempt.statements) { attempt.markMistake() }
     for input in attempt.exercise.solution.inputs { attempt.append(mistake.stage.enter([input])) }
     // The solution's verdict is known, so this order saves running the checks again.
-    guard try attempt.correction(isRequested: false) == nil,
+    if case .accepted? = try attempt.correction(isRequested: false) { return }
+    guard
       let reason = try attempt.judge.verdict(on: attempt.statements, leaving: mistake.stage).reason
     else { return }
     warnings.append((mistake.line, "the solution does not pass after this wrong answer. \(reason)"))
