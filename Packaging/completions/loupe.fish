@@ -55,6 +55,7 @@ complete -c loupe -l publish -r -d 'With test: write an assignment without solut
 complete -c loupe -l hand-in -r -d 'With learn: save your answers; with test: grade them'
 complete -c loupe -l strict -d 'With test: require the form of the built-in course'
 complete -c loupe -l verbose -d 'With test: print the feedback for wrong answers'
+complete -c loupe -l marks -r -d 'With test --hand-in: write the points as CSV'
 complete -c loupe -l junit -r -d 'With test: write a JUnit report'
 complete -c loupe -l pace -x -a human -d 'With run: play a lesson at typing speed'
 complete -c loupe -l cast -r -d 'With run: record a lesson as an asciicast'

@@ -28,6 +28,47 @@ import Testing
     -->
     """
 
+  private static let mixed = """
+    ---
+    lesson: mixed
+    title: Mixed
+    kind: assignment
+    families: [sql, kv]
+    ---
+    <!-- setup
+    sql> CREATE TABLE t AS SELECT 1 AS n;
+    kv> SET a 1
+    -->
+    ## 1. Both
+    - [ ] Make `n` unique.
+    <!-- points 3 -->
+    <!-- check
+    sql> INSERT INTO t VALUES (2);
+    ! sql> INSERT INTO t VALUES (2);
+    -->
+    <details><summary>Solution</summary>
+
+    ```console
+    sql> ALTER TABLE t ADD UNIQUE (n);
+    ...
+    ```
+
+    </details>
+
+    - [ ] Read `a`.
+    <!-- query
+    kv> SET a 2
+    -->
+    <details><summary>Solution</summary>
+
+    ```console
+    kv> GET a
+    ...
+    ```
+
+    </details>
+    """
+
   private let home: ScratchHome
 
   init() throws {
@@ -40,7 +81,7 @@ import Testing
     home = try ScratchHome([
       "a.lesson.md": text.replacing("book 1..6", with: "book 4..4"), "solution.sql": loan + "\n",
       "in/files": head + "exercise: 2\n> \\run solution.sql\n> \\dump solution.sql\n",
-      "in/junk": "junk", "lab.md": Self.lab,
+      "in/junk": "junk", "lab.md": Self.lab, "mixed.md": Self.mixed,
       "start.js": "// workload: ids\nlet count = 0\n"
         + "function request(node, id) { node.reply(id, ++count) }\n",
       "in/slow": head + "exercise: 1\nsql> \(loop)\nexercise: 2\nsql> \(loan)\n",
@@ -71,12 +112,39 @@ import Testing
       try run("loupe learn h.lesson.md --hand-in in/junk </dev/null").contains("not a hand-in"))
   }
 
+  @Test func `a class gets marks for the statements that it chose`() throws {
+    let typed =
+      "\\nCREATE UNIQUE INDEX ON t (n);\\nINSERT INTO t VALUES (2);\\nsubmit %s\\nSET a 5\\nGET a\\n"
+    let shown = try run(
+      "loupe test mixed.md --publish h.md; mkdir class; echo junk >class/bob.txt;"
+        + " printf '\(typed)submit\\n' 1 | loupe learn h.md --hand-in class/ada.txt;"
+        + " printf '\(typed)submit\\n' '' | loupe learn h.md --hand-in 'class/=1+1,x.txt';"
+        + " for i in 1 2; do loupe test mixed.md --hand-in class --marks class/m.csv; done;"
+        + " loupe test mixed.md --hand-in class --marks class/ada.txt")
+    #expect(shown.contains("class/ada.txt exists and is not a file of marks"), "\(shown)")
+    #expect(shown.contains("2 of 2 exercises passed, 4 of 4 points"), "\(shown)")
+    #expect(
+      home.text(of: "class/m.csv")?.split(separator: "\n") == [
+        "student,exercise 1 (3),exercise 2 (1),total (4),problem", #""'=1+1,x",0,1,1,"#,
+        "ada,3,1,4,",
+        "bob,,,,class/bob.txt: this is not a hand-in for the assignment 'mixed'",
+      ])
+  }
+
+  @Test func `a solution that no student can type is not published`() throws {
+    let shown = try run(
+      "echo 'ALTER TABLE t ADD UNIQUE (n);' >u.sql; sed -i.old 's/^sql> ALTER.*/> \\\\run u.sql/;"
+        + " s/^kv> SET a 1/sql> SELECT 1;/' mixed.md; loupe test mixed.md --publish h.md")
+    #expect(shown.contains("fails when a student types it"), "\(shown)")
+    #expect(home.text(of: "h.md") == nil)
+  }
+
   @Test func `submit lists the statements, and names the one that answers a query`() throws {
     let shown = try run(
       "loupe test a.lesson.md --publish h.md; printf '\\nSELECT 1;\\nTABLE loans;\\nsubmit\\n'"
         + " | loupe learn h.md --seed 1 --hand-in 1.txt")
-    #expect(shown.contains("  sql> SELECT 1;\n  sql> TABLE loans;"), "\(shown)")
-    #expect(shown.contains("last statement counts: TABLE loans;"))
+    #expect(shown.contains("1. sql> SELECT 1;\n2. sql> TABLE loans;"), "\(shown)")
+    #expect(shown.contains("last one counts: TABLE loans;"))
   }
 
   @Test func `a student is warned of each way to lose a mark`() throws {
@@ -84,7 +152,8 @@ import Testing
     let terminal = try home.start("$LOUPE learn h.md --no-panes --seed 1 --hand-in 1.txt; cat")
     for (line, shown) in [
       ("steps 2", "[ ]"), ("sql> BEGIN;", "is still open"), ("quit", "are not submitted"),
-      ("submit", "Type submit again"), ("COMMIT\rsubmit", "Saved 2 statements"),
+      ("submit", "Type submit again"), ("COMMIT\rsubmit", "name their numbers"),
+      ("submit 3", "no such statement"), ("submit 1-2", "Saved 2 statements"),
       ("steps 2", "You have submitted"), ("SELECT 7;", "Not submitted yet"),
       ("Submit;", "This replaces your answer"), ("submit", "Your earlier answer was"),
       ("quit", "No answer yet for exercise 1."),

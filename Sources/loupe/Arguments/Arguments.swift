@@ -332,6 +332,17 @@ struct Arguments: Equatable {
     return option
   }
 
+  private mutating func setTestOption(_ kind: Usage.Option.Kind, _ value: String) {
+    switch kind {
+    case .update: testing.isUpdating = true
+    case .strict: testing.isStrict = true
+    case .verbose: testing.isVerbose = true
+    case .junit: testing.reportPath = value
+    case .marks: testing.marksPath = value
+    default: assertionFailure("\(kind) is no option of test")
+    }
+  }
+
   private mutating func set(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
     throws(UsageError)
   {
@@ -347,11 +358,7 @@ struct Arguments: Equatable {
     case .connect: serverAddress = value
     case .keepGoing: keepsGoing = true
     case .noHistory: keepsHistory = false
-    case .update: testing.isUpdating = true
-    case .strict: testing.isStrict = true
-    case .verbose: testing.isVerbose = true
-    case .junit: testing.reportPath = value
-    case .marks: testing.marksPath = value
+    case .update, .strict, .verbose, .junit, .marks: setTestOption(kind, value)
     case .report: progressReportPath = value
     case .cast: castPath = value
     case .pace where value != "human": throw UsageError(message: "\(name) must be `human`")
@@ -370,7 +377,8 @@ struct Arguments: Equatable {
         throw UsageError(message: "there is no workload '\(value)'", hint: Self.workloadHint)
       }
       workload = known
-    case .help, .version: command = kind == .help ? .help : .version
+    case .help: command = .help
+    case .version: command = .version
     case .seed:
       guard let number = UInt64(value) else { throw UsageError(message: "\(name) needs a number") }
       seed = number

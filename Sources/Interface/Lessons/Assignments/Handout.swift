@@ -30,6 +30,14 @@ enum Handout {
             + "move it to the start of a line, outside any hint")
       }
       secret.formUnion(parser.secretLines)
+      for exercise in parser.lesson.exercises {
+        // A solution can begin with a command, which has no prompt of its own.
+        let first = exercise.solution.inputs.lazy.compactMap(\.address).first
+        guard let line = parser.solutionLines[exercise.number],
+          let prompt = exercise.startingPrompt(in: first?.family) ?? first
+        else { continue }
+        replacements[line] = "<!-- prompt \(prompt.label) -->"
+      }
       for stage in parser.lesson.exercises.compactMap(\.stage) {
         replacements[stage.starter.line - 1] = try block(
           ["starter", stage.fileName], stage.program(stage.starter, in: folder))

@@ -16,8 +16,10 @@ extension LessonPlayer {
   }
 
   /// The reasons for which an answer would probably fail, whatever the task is.
-  private func problems(of attempt: Attempt) -> [String] {
-    let open = sandbox.openTransactions.first { !attempt.judge.start.openTransactions.contains($0) }
+  private func problems(of attempt: Attempt, leaving stage: LessonSandbox? = nil) -> [String] {
+    let open = (stage ?? sandbox).openTransactions.first {
+      !attempt.judge.start.openTransactions.contains($0)
+    }
     let lastTransaction = attempt.entries.trimmingSuffix { !$0.isInTransaction }.reversed().prefix(
       while: \.isInTransaction)
     return [
@@ -87,18 +89,38 @@ extension LessonPlayer {
     showParagraph("Your teacher checks this exercise. Run your answer, then type `submit`.")
     guard !attempt.statements.isEmpty else { return }
     showAnswer(attempt.statements, under: "So far, `submit` would hand in:")
+    if attempt.statements.count > 1 { showParagraph(Self.choiceAdvice) }
     for problem in problems(of: attempt) { showParagraph(problem) }
   }
 
-  func handIn(_ attempt: Attempt) throws(EngineError) {
-    let (inputs, number) = (attempt.statements.map(\.input), attempt.exercise.number)
-    guard !inputs.isEmpty else { return showParagraph("Run your answer before you submit it.") }
-    var warnings = problems(of: attempt)
+  private static let choiceAdvice =
+    "To hand in only some of them, name their numbers, as in `submit 2` or `submit 1 3-4`."
+
+  /// - Parameter numbers: the positions of the chosen statements, from 1; empty for all.
+  func handIn(_ whole: Attempt, choosing numbers: [Int]) throws(EngineError) {
+    let (all, number) = (whole.statements.map(\.input), whole.exercise.number)
+    guard !all.isEmpty else { return showParagraph("Run your answer before you submit it.") }
+    guard numbers.allSatisfy((1...all.count).contains) else {
+      return showAnswer(whole.statements, under: "There is no such statement. You have typed:")
+    }
+    let inputs = numbers.isEmpty ? all : numbers.map { all[$0 - 1] }
+    var (attempt, stage) = (whole, sandbox)
+    if inputs != all {
+      (attempt, stage) = (Attempt(judge: whole.judge), try whole.judge.start.copied())
+      for input in inputs { attempt.append(stage.enter([input])) }
+    }
+    var warnings = problems(of: attempt, leaving: stage)
+    let isUnclear = numbers.isEmpty && all.count { !$0.isInspection } > 1
+    if isUnclear, page.rowsMax != nil, warnedCommand != .submit([]) {
+      showAnswer(whole.statements, under: "You have typed:")
+    }
+    if isUnclear, page.rowsMax != nil { warnings.append(Self.choiceAdvice) }
     if progress.passed.contains(number) {
       warnings.append("This replaces your answer to exercise \(number).")
     }
-    guard isConfirmed(.submit, despite: warnings, advice: "Type `submit` again to hand it in.")
-    else { return }
+    let advice = "Type `submit` again to hand \(isUnclear ? "in all" : "it in")."
+    let again = numbers.isEmpty ? advice : "Repeat the command to hand it in."
+    guard isConfirmed(.submit(numbers), despite: warnings, advice: again) else { return }
     var earlier: [Input]?
     guard let path = try submit?({ earlier = $0.answers.updateValue(inputs, forKey: number) })
     else { return }
@@ -118,12 +140,17 @@ extension LessonPlayer {
 
   private func showAnswer(_ statements: [TypedStatement], under heading: String) {
     showParagraph(heading)
-    page.show(statements.flatMap(\.input.lines).map { "  \($0)" } + [""])
-    guard statements.count(where: { !$0.input.isCommand }) > 1, let last = statements.lastStatement
+    let lines = zip(1..., statements).flatMap { number, typed in
+      typed.input.lines.enumerated().map {
+        (statements.count == 1 ? " " : $0 == 0 ? "\(number)." : "  ") + " \($1)"
+      }
+    }
+    page.show(lines + [""])
+    guard statements.count(where: { !$0.input.isCommand }) > 1, let query = statements.lastQuery,
+      query.isIdle, case let last = query.input
     else { return }
     showParagraph(
-      "All of them run when your answer is graded. If the exercise asks for a query, "
-        + "**only the last statement counts**: `\(last.text.collapsingWhitespace)`")
-    showParagraph("To leave out a wrong change, type `reset` before you correct it.")
+      "If the exercise asks for a query, **only the last one counts**: "
+        + "`\(last.text.collapsingWhitespace)`")
   }
 }

@@ -40,6 +40,7 @@ extension LessonRunner {
       guard status == .ok else { return status }
       let (lesson, text) = try openAssignment(path)
       let handout = try Handout.text(of: lesson, source: text, files: files)
+      if !lesson.isLab, try !rehearse(handout, of: lesson, options) { return .checkFailed }
       let file = try files.replace(target)
       file.write(handout)
       try file.finish()
@@ -52,23 +53,72 @@ extension LessonRunner {
     }
   }
 
+  /// Whether the solutions earn full marks when they are typed into the handout.
+  private func rehearse(_ text: String, of assignment: Lesson, _ options: Options)
+    throws(EngineError) -> Bool
+  {
+    var hasPassed = true
+    for seed in (0..<UInt64(assignment.variantCount)).map({ $0 &+ (options.seed ?? 0) }) {
+      let handout: Lesson
+      do throws(LessonMistakes) {
+        handout = try Lesson(parsing: text, path: assignment.path, seed: seed)
+      } catch { throw error.error }
+      let lesson = try variant(of: assignment, seed: seed)
+      let handIn = try Rehearsal.handIn(
+        for: handout, solving: lesson, seed: seed, with: configuration)
+      let verdicts = verdicts(on: handIn, for: lesson, options) {
+        $0()
+        return true
+      }
+      for (exercise, verdict) in zip(lesson.exercises, verdicts) where verdict != .passed {
+        hasPassed = false
+        output.write(
+          "\(lesson.path):\(exercise.line): the solution fails when a student types it, who has "
+            + "no files or variables\n" + verdict.lines.map { "  \($0)\n" }.joined())
+      }
+    }
+    return hasPassed
+  }
+
+  private func variant(of assignment: Lesson, seed: UInt64) throws(EngineError) -> Lesson {
+    try openAssignment(assignment.path, seed: seed).lesson.variant(
+      assignment.variantNumber(forSeed: seed))
+  }
+
   /// Replays a hand-in, or each one in a folder, and reports every exercise.
   public func grade(
     _ handInPath: String, against path: String, _ options: Options, within limit: TimeLimit
   ) -> ExitStatus {
     let folder = handInPath.hasSuffix("/") ? handInPath : handInPath + "/"
-    let found = handIns(in: folder)
+    let reports = [options.marksPath, options.reportPath].compactMap {
+      $0.flatMap(configuration.files.realPath)
+    }
+    let found = handIns(in: folder).filter {
+      configuration.files.realPath($0).map(reports.contains) != true
+    }
     var (testReport, hasFailed) = (TestReport(), false)
     do throws(EngineError) {
       let lesson = try openAssignment(path).lesson
       try checkStages(of: lesson)
+      if let marksPath = options.marksPath {
+        try MarkSheet.checkTarget(marksPath, in: configuration.files)
+      }
+      if found.isEmpty, configuration.files.realPath(folder + ".") != nil {
+        throw .usage("\(handInPath) has no hand-ins")
+      }
       let unit = lesson.isLab ? "stage" : "exercise"
+      var marks = MarkSheet(for: lesson, unit: unit)
       for file in found.isEmpty ? [handInPath] : found {
-        let (title, verdicts) = grade(file, against: lesson, options, within: limit)
+        let (title, verdicts, problem) = grade(file, against: lesson, options, within: limit)
         if configuration.budget.interrupt.isSet { return .interrupted }
         let passedCount = verdicts.count { $0 == .passed }
         var lines = ["\(title): \(passedCount) of \(counted(verdicts.count, unit)) passed"]
-        for (number, verdict) in zip(1..., verdicts) {
+        if let points = marks.summary(of: verdicts) { lines[0] += ", \(points)" }
+        let name =
+          found.isEmpty ? file.split(separator: "/").last ?? "" : file.dropFirst(folder.count)
+        marks.add(String(name.replacing(/\.(txt|js)$/, with: "")), verdicts, problem: problem)
+        if let problem { lines.append("  " + problem) }
+        for (number, verdict) in zip(1..., verdicts) where problem == nil {
           lines.append(
             "  \(unit) \(number): " + (verdict.reason.map { "failed. \($0)" } ?? "passed"))
           if options.isVerbose { lines += verdict.lines.dropFirst().map { "  \($0)" } }
@@ -84,6 +134,9 @@ extension LessonRunner {
             )
           })
         if passedCount < verdicts.count { hasFailed = true }
+      }
+      if let marksPath = options.marksPath {
+        try marks.write(to: marksPath, in: configuration.files)
       }
     } catch {
       report(error, of: path)
@@ -116,7 +169,7 @@ extension LessonRunner {
   private func grade(
     _ file: String, against assignment: Lesson, _ options: Options, within limit: TimeLimit
   )
-    -> (title: String, verdicts: [Verdict])
+    -> (title: String, verdicts: [Verdict], problem: String?)
   {
     do throws(EngineError) {
       // A device or a named pipe has no size, and reading it might never end.
@@ -128,28 +181,37 @@ extension LessonRunner {
       if NodeProgram.isPath(file) { try checkProgram(file, for: assignment, options) }
       let handIn = try HandIn(reading: file, from: configuration.files, for: assignment)
       let seed = options.seed ?? handIn.seed
-      let lesson = try openAssignment(assignment.path, seed: seed).lesson.variant(
-        assignment.variantNumber(forSeed: seed))
-      var verdicts: [Verdict] = []
-      for (number, step) in lesson.steps.enumerated() {
-        for case (let index, .exercise(let exercise)) in step.parts.enumerated() {
-          let stage = LessonSandbox(for: lesson, before: number, part: index, with: configuration)
-          var verdict = Verdict.failed("No answer was handed in.")
-          var isInTime = true
-          if let lab = exercise.stage {
-            if let text = handIn.program(for: exercise.number) {
-              isInTime = limit { verdict = judge(text, at: lab, on: stage, options) }
-            }
-          } else if let inputs = handIn.answers[exercise.number] {
-            isInTime = limit { verdict = replay(inputs, for: exercise, on: stage) }
-          }
-          if !isInTime { verdict = .failed("The answer exceeded the time limit.") }
-          verdicts.append(verdict)
-        }
-      }
+      let lesson = try variant(of: assignment, seed: seed)
       let hasSeed = options.seed != nil || !NodeProgram.isPath(file)
-      return (hasSeed ? "\(file) (seed \(seed))" : file, verdicts)
-    } catch { return (file, assignment.exercises.map { _ in .failed(error.message) }) }
+      return (
+        hasSeed ? "\(file) (seed \(seed))" : file,
+        verdicts(on: handIn, for: lesson, options, within: limit), nil
+      )
+    } catch {
+      return (file, assignment.exercises.map { _ in .failed(error.message) }, error.message)
+    }
+  }
+
+  private func verdicts(
+    on handIn: HandIn, for lesson: Lesson, _ options: Options, within limit: TimeLimit
+  ) -> [Verdict] {
+    var verdicts: [Verdict] = []
+    for (number, step) in lesson.steps.enumerated() {
+      for case (let index, .exercise(let exercise)) in step.parts.enumerated() {
+        let stage = LessonSandbox(for: lesson, before: number, part: index, with: configuration)
+        var verdict = Verdict.failed("No answer was handed in.")
+        var isInTime = true
+        if let lab = exercise.stage {
+          if let text = handIn.program(for: exercise.number) {
+            isInTime = limit { verdict = judge(text, at: lab, on: stage, options) }
+          }
+        } else if let inputs = handIn.answers[exercise.number] {
+          isInTime = limit { verdict = replay(inputs, for: exercise, on: stage) }
+        }
+        verdicts.append(isInTime ? verdict : .failed("The answer exceeded the time limit."))
+      }
+    }
+    return verdicts
   }
 
   /// A bare program states no seed, and as a link it could lead to the teacher's solution.
@@ -188,7 +250,14 @@ extension LessonRunner {
         attempt += stage.type(input).statements
         try configuration.budget.checkLimits()
       }
-      return try judge.verdict(on: attempt, leaving: stage)
+      let verdict = try judge.verdict(on: attempt, leaving: stage)
+      // A trial insert does not spoil a query that is right on the exercise's own data.
+      guard verdict != .passed, !exercise.queries.isEmpty, attempt.count > 1,
+        let query = attempt.last(where: { $0.isIdle && !$0.input.isCommand && !$0.hasFailed }),
+        try judge.replay([TypedEntry(inputs: [query.input], statements: [query])]).verdict
+          == .passed
+      else { return verdict }
+      return .passed
     } catch { return .failed(error.message) }
   }
 }

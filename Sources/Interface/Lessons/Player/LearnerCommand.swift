@@ -1,6 +1,8 @@
 /// A command for the player.
 enum LearnerCommand: Equatable {
-  case hint, check, solution, reset, back, skip, help, quit, submit
+  case hint, check, solution, reset, back, skip, help, quit
+  /// Hands in the statements with these numbers, or else all.
+  case submit([Int])
   /// Lists the steps, or goes to the given one.
   case steps(Int?)
   /// Switches to the next variant, or to the given one.
@@ -13,7 +15,16 @@ enum LearnerCommand: Equatable {
     let words = line.split(whereSeparator: \.isWhitespace)
     switch (words.first, words.count) {
     case ("hint", 1): self = .hint
-    case ("submit", 1): self = .submit
+    case ("submit", _):
+      var numbers: [Int] = []
+      for word in words.dropFirst().flatMap({ $0.split(separator: ",") }) {
+        let ends = word.split(separator: "-").map { UInt8($0) }
+        guard ends.count <= 2, case let one?? = ends.first, case let other?? = ends.last else {
+          return nil
+        }
+        numbers += Int(min(one, other))...Int(max(one, other))
+      }
+      self = .submit(Set(numbers).sorted())
     case ("check", 1): self = .check
     case ("solution", 1): self = .solution
     case ("reset", 1): self = .reset

@@ -22,7 +22,8 @@ extension LessonPlayer {
     }
     switch (command, stop) {
     case (.hint, _): showHint()
-    case (.submit, .exercise(let attempt)) where lesson.kind == .handout: try handIn(attempt)
+    case (.submit(let numbers), .exercise(let attempt)) where lesson.kind == .handout:
+      try handIn(attempt, choosing: numbers)
     case (.solution, _) where lesson.kind == .handout:
       showParagraph("An assignment has no solutions.")
     case (.variant, _) where lesson.kind == .handout:

@@ -193,13 +193,10 @@ final class LessonPlayer {
     if let first = block.exchanges.first { try sandbox.go(to: first.input) }
   }
 
-  /// In an investigation, the solution's session or node would point at the cause.
   func goToPrompt(of exercise: Exercise) throws(EngineError) {
-    guard var first = exercise.solution.inputs.first else { return }
-    if exercise.isQuiet {
-      first.address = .init(label: first.address?.family ?? sandbox.familyName)
-    }
-    try sandbox.go(to: first)
+    let first = lesson.kind == .handout ? lesson.families.first.map(Input.Address.init) : nil
+    let address = exercise.startingPrompt(in: sandbox.familyName) ?? first
+    try sandbox.go(to: Input(address: address, text: ""))
   }
 
   /// Shows a paragraph of Markdown.
