@@ -286,6 +286,7 @@ import Testing
     // The latest answer.
     ("pairs", ["SELECT DISTINCT 1 AS one, n FROM t;"], "A likely cause: Not distinct."),
     ("commit", ["TABLE t;", "SELEC;", "BEGIN;", "TABLE t;", "COMMIT;"], "It was empty."),
+    ("commit", ["BEGIN;", "sql/main", row, "kv GET x", "check"], "is still open"),
     ("commit", [debit, "\\undo", "BEGIN;", "COMMIT;"], "It was empty."),
     ("harm", ["TABLE t;", "UPDATE t SET n = 1 + t.n;"], "A likely cause: Only one row."),
     ("harm", ["DELETE FROM t WHERE n = 5;", row], "would pass without DELETE FROM t"),

@@ -39,5 +39,7 @@ struct AnswerEffect {
     }
   }
 
+  var stepCount: Int { steps.count }
+
   func hasSteps(of other: AnswerEffect) -> Bool { steps == other.steps }
 }

@@ -154,14 +154,17 @@ extension Attempt {
 
   /// Invariant 3. Otherwise `BEGIN`, a right statement and `ROLLBACK` would pass.
   private func keepsTransaction(_ reading: Reading) throws(EngineError) -> Bool {
-    guard entries[reading.restart].isInTransaction, !mistakes.contains(reading.restart - 1),
+    // An entry that only changes the prompt is in no transaction.
+    let first = entries[reading.restart...].firstIndex { !$0.isInspection } ?? reading.restart
+    guard entries[first].isInTransaction,
+      !mistakes.contains(where: (reading.restart - 1..<first).contains),
       exercise.queries.isEmpty
     else { return true }
     let copy = try judge.start.copied()
-    for entry in answer(at: reading.indexes.prefix { $0 != reading.restart }) {
+    for entry in answer(at: reading.indexes.prefix { $0 != first }) {
       _ = copy.enter(entry.inputs)
     }
-    return copy.enter(entries[reading.restart].inputs).isInTransaction
+    return copy.enter(entries[first].inputs).isInTransaction
   }
 }
 

@@ -55,7 +55,7 @@ extension Judge {
     guard !rightInputs.contains(where: { isTyped($0, by: Self.isSame) }) else { return nil }
     let matches = exercise.wrongAnswers.filter {
       isTyped($0.inputs) { $0.canonicalText == $1.canonicalText }
-    }
+    }.sorted { $0.inputs.count > $1.inputs.count }
     let exact = matches.first { $0.inputs.last?.address == last.input.address }
     return (exact ?? (isPending ? nil : matches.first))?.reply
   }
@@ -86,12 +86,8 @@ extension Judge {
       exercise.observations.isEmpty
     else { return nil }
     // Its feedback may speak of a statement that the learner has not typed yet.
-    let answer = wrong[matches[0]]
-    let count = attempt.count { !$0.input.hasNoEffect && !$0.hasFailed }
-    guard answer.inputs.count(where: { !$0.hasNoEffect && !$0.mustFail }) <= count else {
-      return nil
-    }
-    return (answer.reply, false)
+    guard wrongEffects[matches[0]].stepCount <= found.stepCount else { return nil }
+    return (wrong[matches[0]].reply, false)
   }
 
   private func effectsOnTheRightTrack() throws(EngineError) -> [AnswerEffect] {

@@ -159,8 +159,6 @@ final class LessonSandbox {
       let text = output.take()
       shown += text
       guard exchange(&isInResult, with: false), var typed = statements.popLast() else { return }
-      // An error can abort the transaction that it is in.
-      let isInTransaction = openTransactions.contains { $0 == typed.input.address?.label }
       typed.output = Self.lines(of: text.withoutColors)
       typed.hasChangedData = !typed.hasFailed && newestChanges != before.changes
       let isRead = !typed.isTagged && !text.isEmpty && !typed.hasChangedData
@@ -168,7 +166,7 @@ final class LessonSandbox {
         typed.input.isCommand
         ? typed.input.hasNoEffect || typed.hasFailed
         : sessionStates(of: typed.input.address?.label) == before.sessions
-          && (typed.hasFailed ? !isInTransaction : isRead)
+          && (typed.hasFailed || isRead)
       statements.append(typed)
     }
     console.observers.append(
@@ -269,11 +267,13 @@ final class LessonSandbox {
   /// The labels of the sessions that are in a transaction.
   var openTransactions: [String] { sessions.filter(\.isInTransaction).map(\.label) }
 
-  /// The transactions and waits of all sessions, and the settings of one.
+  /// The transactions and waits of all sessions, and the settings of one, and whether an error
+  /// has aborted its transaction.
   private func sessionStates(of label: String?) -> [String] {
     let own = sessions.first { $0.label == label }
     return openTransactions + sessions.filter(\.isWaiting).map { "waiting " + $0.label }
       + (own?.session.restoreStatements ?? ["in use"])
+      + [own?.session.promptSupport?.promptMark ?? ""]
   }
 
   /// Whether the session of an input is still waiting for its previous statement.
