@@ -135,19 +135,21 @@ struct Attempt {
     return .notYet(verdict, reply: reply)
   }
 
-  /// The known mistake with the effect of the latest answer alone, or else of the whole attempt.
+  /// The known mistake with the effect of the whole attempt, or of the latest answer alone.
   private func guess(from start: Int, leaving stage: LessonSandbox) throws(EngineError)
     -> (text: String, hasSameSteps: Bool)?
   {
-    if start > 0, entries.last?.isIdle == false, !exercise.wrongAnswers.isEmpty {
-      let copy = try judge.start.copied()
-      let typed = answer(at: start..<entries.count).flatMap { copy.enter($0.inputs).statements }
-      // The replay lacks the earlier faults, so its state alone proves little.
-      if let found = try judge.reply(toEffectOf: typed, leaving: copy), found.hasSameSteps {
-        return found
-      }
-    }
-    return try judge.reply(toEffectOf: statements, leaving: stage)
+    let whole = try judge.reply(toEffectOf: statements, leaving: stage)
+    guard whole?.hasSameSteps != true, start > 0, entries.last?.isIdle == false,
+      !exercise.wrongAnswers.isEmpty
+    else { return whole }
+    let (copy, latest) = (try judge.start.copied(), answer(at: start..<entries.count))
+    let typed = latest.flatMap { copy.enter($0.inputs).statements }
+    // The replay lacks the earlier statements, so its state alone proves little.
+    guard typed.count(where: \.hasFailed) <= latest.flatMap(\.statements).count(where: \.hasFailed),
+      let found = try judge.reply(toEffectOf: typed, leaving: copy), found.hasSameSteps
+    else { return whole }
+    return found
   }
 
   private func isNews(_ verdict: Verdict) -> Bool {
