@@ -26,6 +26,8 @@ public struct ItemBrowser {
 
   /// The number of written rows up to which they are shown unabridged.
   private static let expandedCountMax = 2
+  /// A log with no more rows than this has none to spare for the end of a new record.
+  private static let shortLogRows = 6
 
   private var levels = [Level()]
   /// The last key of a log at the latest read, and before the last statement.
@@ -144,7 +146,7 @@ public struct ItemBrowser {
         try follow(recorder, reader, pageCount: pageCount, visibleCount: visibleCount, &window)
       }
     }
-    mark(&window, list, recorder, isLog: isLog)
+    mark(&window, list, recorder, isLog: isLog, visibleCount: visibleCount)
     let count = isNested || list.headings.isEmpty ? nil : list.count
     window.note = [
       filter.isEmpty ? count.map { counted($0, "item") } : "filter: \(filter)",
@@ -210,17 +212,20 @@ public struct ItemBrowser {
   }
 
   private func mark(
-    _ window: inout ItemWindow, _ list: ItemList, _ recorder: ItemRecorder?, isLog: Bool
+    _ window: inout ItemWindow, _ list: ItemList, _ recorder: ItemRecorder?, isLog: Bool,
+    visibleCount: Int
   ) {
     let marks = window.rows.map { row -> ItemMark? in
       guard isLog else { return recorder?.mark(of: ItemID(list.collection, row.key)) }
       return UInt64(row.key) ?? 0 >= oldLogEnd ?? .max ? .added : nil
     }
     let isWritten = marks.map { $0 == .added || $0 == .changed }
-    let expands = !isLog && isWritten.count { $0 } <= Self.expandedCountMax
+    let expands =
+      isWritten.count { $0 } <= Self.expandedCountMax
+      && (!isLog || visibleCount > Self.shortLogRows)
     for index in window.rows.indices {
       window.rows[index].content.mark = marks[index]
-      window.rows[index].content.lineCountMax = expands && isWritten[index] ? 3 : 1
+      window.rows[index].content.lineCountMax = expands && isWritten[index] ? (isLog ? 2 : 3) : 1
       if isWritten[index], !isLog {
         let id = ItemID(list.collection, window.rows[index].key)
         window.rows[index].showChanges(
