@@ -272,6 +272,16 @@ import Testing
     ("total", ["db.c.find({}, {_id: 0, none: 1}).limit(1)"], "returns 0 columns"),
     ("pairs", ["SELECT count(*) AS n, n AS count FROM t GROUP BY t.n;"], "different values"),
     ("crash", ["UPDATE t SET n = n + 1;"], "b has 130. Found: 101 101"),
+    (
+      "query", ["INSERT INTO t VALUES ('d', 70);", "SELECT id FROM t WHERE n > 50 ORDER BY 1;"],
+      "lacks 1 row on a second"
+    ),
+    (
+      "query",
+      ["DELETE FROM t;", "CREATE VIEW v AS SELECT id FROM t WHERE n > 49;", "TABLE v ORDER BY 1;"],
+      "[x]"
+    ),
+    ("total", ["const n = db.c.countDocuments()", "n"], "[x]"),
     ("columns", ["SELECT n, id FROM t;"], "the right columns in the wrong order"),
     (
       "fields",

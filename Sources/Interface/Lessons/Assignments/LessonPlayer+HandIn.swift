@@ -146,8 +146,8 @@ extension LessonPlayer {
       }
     }
     page.show(lines + [""])
-    guard statements.count(where: { !$0.input.isCommand }) > 1, let query = statements.lastQuery,
-      query.isIdle, case let last = query.input
+    guard statements.count(where: { !$0.input.isCommand }) > 1,
+      let last = statements.lastRead?.input
     else { return }
     showParagraph(
       "If the exercise asks for a query, **only the last one counts**: "

@@ -251,9 +251,9 @@ extension LessonRunner {
         try configuration.budget.checkLimits()
       }
       let verdict = try judge.verdict(on: attempt, leaving: stage)
-      // A trial insert does not spoil a query that is right on the exercise's own data.
+      // A later typo, change or open transaction does not spoil a query.
       guard verdict != .passed, !exercise.queries.isEmpty, attempt.count > 1,
-        let query = attempt.last(where: { $0.isIdle && !$0.input.isCommand && !$0.hasFailed }),
+        let query = attempt.lastRead,
         try judge.replay([TypedEntry(inputs: [query.input], statements: [query])]).verdict
           == .passed
       else { return verdict }

@@ -12,6 +12,9 @@ extension Judge {
     let stage: LessonSandbox
   }
 
+  /// The changes of an answer that are tested for whether its query needs them.
+  private static let preparationCountMax = 16
+
   private var solutionQuery: Input? { exercise.solution.inputs.last { !$0.isCommand } }
 
   /// Without hidden data, a learner could pass by typing the missing rows as constants.
@@ -23,7 +26,7 @@ extension Judge {
     guard !exercise.queries.isEmpty else { return nil }
     let noQuery = Verdict.unmet("This exercise is answered with a query.")
     guard let typed = attempt.lastQuery, !typed.hasChangedData else { return noQuery }
-    guard let miss = try firstMiss(of: typed.input, on: stage) else { return nil }
+    guard let miss = try firstMiss(of: attempt, on: stage) else { return nil }
     let dataSetText = miss.isHidden ? "on a second, hidden data set" : "on the lesson's data"
     guard let difference = miss.difference else {
       // Only a change, such as an insert, fails when it runs again.
@@ -47,9 +50,11 @@ extension Judge {
 
   /// Evidence for a learner, which is too slow to find for every verdict.
   /// - Returns: nil if there is none that is better than the verdict's own.
-  func counterexample(to answer: Input, on stage: LessonSandbox) throws(EngineError) -> [String]? {
-    guard !hidesExpectedRows, let solution = solutionQuery,
-      let miss = try firstMiss(of: answer, on: stage), let difference = miss.difference,
+  func counterexample(to attempt: [TypedStatement], on stage: LessonSandbox) throws(EngineError)
+    -> [String]?
+  {
+    guard !hidesExpectedRows, let solution = solutionQuery, let answer = attempt.lastQuery?.input,
+      let miss = try firstMiss(of: attempt, on: stage), let difference = miss.difference,
       difference.kind != .columns
     else { return nil }
     // The solution must give the same result here, where its earlier statements have not run.
@@ -78,14 +83,46 @@ extension Judge {
     return results
   }
 
-  private func firstMiss(of answer: Input, on stage: LessonSandbox) throws(EngineError) -> Miss? {
+  /// The statements that prepare an answer's query, such as a view or a variable. They run after
+  /// the hidden data, which a trial insert could otherwise collide with.
+  /// - Returns: nil if the query is judged on the learner's own state.
+  private func preparation(in attempt: [TypedStatement], for answer: Input) throws(EngineError)
+    -> [Input]?
+  {
+    var kept = attempt.withoutUndone.filter { !$0.isIdle && !$0.hasFailed && $0.input != answer }
+    guard !kept.isEmpty, exercise.solution.inputs.count(where: { !$0.hasNoEffect }) == 1 else {
+      return nil
+    }
+    func runs(after statements: [TypedStatement]) throws(EngineError) -> Bool {
+      let copy = try start.copied()
+      for typed in statements { _ = copy.run(typed.input) }
+      return !copy.run(answer).hasFailed
+    }
+    let settings = kept.filter { !$0.hasChangedData }
+    if try runs(after: settings) { return settings.map(\.input) }
+    for index in kept.indices.reversed().prefix(Self.preparationCountMax)
+    where kept[index].hasChangedData {
+      let change = kept.remove(at: index)
+      if try !runs(after: kept) { kept.insert(change, at: index) }
+    }
+    return kept.map(\.input)
+  }
+
+  private func firstMiss(of attempt: [TypedStatement], on stage: LessonSandbox) throws(EngineError)
+    -> Miss?
+  {
+    guard let answer = attempt.lastQuery?.input else { return nil }
     if expectedResults == nil, let solutionQuery {
       expectedResults = try results(of: solutionQuery, on: solvedState())
     }
+    let preparation = try preparation(in: attempt, for: answer)
     for (index, query) in exercise.queries.enumerated() {
-      let copy = try stage.copied()
+      var copy = try (preparation == nil ? stage : start).copied()
       for isHidden in [false, true] where !isHidden || !query.hiddenData.isEmpty {
-        if isHidden { for input in query.hiddenData { _ = copy.run(input) } }
+        if isHidden, preparation != nil { copy = try start.copied() }
+        for input in (isHidden ? query.hiddenData : []) + (preparation ?? []) {
+          _ = copy.run(input)
+        }
         guard let result = copy.result(of: answer, in: query) else {
           return Miss(query: query, isHidden: isHidden, difference: nil, stage: copy)
         }

@@ -57,10 +57,10 @@ extension LessonPlayer {
   private func evidence(for verdict: Verdict, on attempt: Attempt) throws(EngineError) -> [String] {
     // An assignment's hidden rows stay hidden.
     guard lesson.kind != .assignment else { return [] }
-    guard !attempt.exercise.queries.isEmpty, !verdict.evidence.isEmpty,
-      let answer = attempt.statements.lastQuery?.input
-    else { return verdict.evidence }
-    return try attempt.judge.counterexample(to: answer, on: sandbox) ?? verdict.evidence
+    guard !attempt.exercise.queries.isEmpty, !verdict.evidence.isEmpty else {
+      return verdict.evidence
+    }
+    return try attempt.judge.counterexample(to: attempt.statements, on: sandbox) ?? verdict.evidence
   }
 
   private func offerQueryView(after attempt: Attempt) {

@@ -46,6 +46,8 @@ extension [TypedStatement] {
   /// The statement that answers a query exercise.
   var lastQuery: TypedStatement? { withoutUndone.last { !$0.input.isCommand && !$0.isTagged } }
 
+  var lastRead: TypedStatement? { last { $0.isIdle && !$0.input.isCommand && !$0.hasFailed } }
+
   /// The statements without each `\undo` and the statement that it reversed.
   var withoutUndone: [TypedStatement] {
     reduce(into: []) { kept, typed in
