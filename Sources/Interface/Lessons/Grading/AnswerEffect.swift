@@ -35,6 +35,8 @@ struct AnswerEffect {
       guard let own = results[index], let theirs = other.results[index] else {
         return results[index] == nil && other.results[index] == nil && hasSteps(of: other)
       }
+      // Many unrelated statements return nothing.
+      if own.rows.isEmpty, steps.last?.first != other.steps.last?.first { return false }
       return ResultDifference(own, from: theirs, in: exercise.queries[index / 2]) == nil
     }
   }
