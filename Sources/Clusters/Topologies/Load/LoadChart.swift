@@ -92,11 +92,14 @@ struct LoadChart {
   func notes(fitting rowCount: Int) -> [FigureNote] {
     let series = series
     let harms = series.filter(\.isHarm).map(\.label)
-    let others = series.map(\.label).filter { $0 != "ok" && !harms.contains($0) }
+    // Before any harm, the row that would show the first one is there.
+    let first = harms.isEmpty ? ["errors"] : []
+    let others = series.map(\.label).filter { $0 != "ok" && !(harms + first).contains($0) }
     let markCount = min(3, ((all.map(\.marks.count).max() ?? 0) + 1) / 2)
     // Each mention is one line. The parts of a list keep their order of importance.
     let requests: [[String]] = [
-      ["ok"], Array(harms.prefix(2)), ["marks"], Array(harms.dropFirst(2)), ["time", "ok"],
+      ["ok"], Array(harms.prefix(2)), ["marks"], Array(harms.dropFirst(2)), ["time"],
+      first, ["ok"],
       markCount > 1 ? ["marks"] : [], others, ["ok"], harms, markCount > 2 ? ["marks"] : [],
       ["ok"], harms, ["ok", "ok"],
     ]
