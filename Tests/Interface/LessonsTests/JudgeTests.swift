@@ -76,7 +76,7 @@ import Testing
     "rival": exercise(withdrawal, solution: "sql> UPDATE t SET n = n - 30 WHERE id = 'a';"),
     "twin": "<!-- setup\nkv> SET stock 1\n-->\n" + exercise(claim, solution: "kv> SET stock 0"),
     "query": exercise(
-      "<!-- query ordered\nwant: 50 counts.\nsql> INSERT INTO t VALUES ('d', 50);\n-->",
+      "<!-- query ordered\nwant: 50 counts.\n> \\echo\nsql> INSERT INTO t VALUES ('d', 50);\n-->",
       solution: "sql> SELECT id FROM t WHERE n >= 50 ORDER BY id;"),
     "ties": exercise(
       "<!-- query ordered\nsql> INSERT INTO t VALUES ('d', 5);\n-->",

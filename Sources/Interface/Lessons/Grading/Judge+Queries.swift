@@ -1,4 +1,6 @@
 import EngineAPI
+import Shell
+import Workbench
 
 /// Query exercises: the learner's rows against the solution's, on visible and on hidden data.
 extension Judge {
@@ -59,7 +61,11 @@ extension Judge {
     else { return nil }
     // The solution must give the same result here, where its earlier statements have not run.
     // Rows alone would not explain the effect of a fault.
-    if !miss.isHidden || !miss.query.hiddenData.contains(where: \.isCommand),
+    let workbench = miss.stage.console.workbench
+    let mayHaveFault =
+      miss.isHidden && miss.query.hiddenData.contains(where: \.isCommand)
+      && workbench.engines.isReplicated(workbench.current.familyIndex)
+    if !mayHaveFault,
       miss.stage.result(of: solution, in: miss.query)?.rows == difference.expected.rows,
       let found = try Counterexample(for: answer, against: solution, in: miss.query, on: miss.stage)
     {
