@@ -143,6 +143,10 @@ import Testing
       + exercise(
         "<!-- query\nsearch> PUT /i/_doc/2?refresh {\"n\": 2}\n-->",
         solution: "search> \(terms("a", size: 9))"),
+    "read": exercise(
+      "<!-- check\nkv> EXISTS x y\n== (integer) 2\n-->\n"
+        + "<!-- wrong\nkv> SET x 1\nkv> GET y\nsay: GET sets nothing.\n-->",
+      solution: "kv> SET x 1\nkv> SET y 2"),
     "harm": exercise(
       "<!-- quiet -->\n<!-- check\nsql> SELECT sum(n) FROM t;\n== 206\n-->\n"
         + "<!-- wrong\nsql> UPDATE t SET n = n + 1;\nsay: Only one row.\n-->",
@@ -300,6 +304,7 @@ import Testing
     ("commit", [debit, "\\undo", "BEGIN;", "COMMIT;"], "It was empty."),
     ("harm", ["TABLE t;", "UPDATE t SET n = 1 + t.n;"], "A likely cause: Only one row."),
     ("harm", ["DELETE FROM t WHERE n = 5;", row], "would pass without DELETE FROM t"),
+    ("read", ["SET x 1", "GET y"], "GET sets nothing."), ("read", ["SET x 1", "GET x"], ""),
     ("surplus", ["SET x 5", "SET y 5"], "Only y."),
     (
       "harm", ["TABLE t;", "UPDATE t SET n = n + 1;", "TABLE t;", "SELEC;", row],

@@ -86,13 +86,15 @@ struct Attempt {
     let isStale = judge.prohibition(in: entries[..<start].flatMap(\.statements)) != nil
     let isNewFailure =
       whole.verdict.isFailure && !isStale && whole.verdict.reason != lastReported?.verdict.reason
-    let isRightSoFar = judge.startsRightAnswer(statements)
+    let mayBeRight = try !hasWrongRead(from: start, leaving: stage)
+    let isRightSoFar = mayBeRight && judge.startsRightAnswer(statements)
     // In an investigation, a right first step is not blamed on an earlier try.
     let isFirstStep =
       exercise.isQuiet && entries.last?.output.hasFailed == false
       && judge.startsRightAnswer(entries.last?.statements ?? [])
     let isOnTrack =
-      isRightSoFar || !isNewFailure && (isFirstStep || judge.startsRightAnswer(latest))
+      isRightSoFar
+      || mayBeRight && !isNewFailure && (isFirstStep || judge.startsRightAnswer(latest))
     let isPending = whole.verdict.isPending
     var reply =
       isOnTrack && !isRequested ? nil : judge.reply(toStatementsOf: latest, isPending: isPending)
@@ -133,6 +135,20 @@ struct Attempt {
     guard isRequested || reply != nil || isNews(verdict) else { return .unchanged }
     if reply != nil || verdict.isFailure { markMistake() }
     return .notYet(verdict, reply: reply)
+  }
+
+  /// Whether a right beginning is a known mistake because of a statement that changes nothing, as a
+  /// `WAIT` for too few replicas is.
+  private func hasWrongRead(from start: Int, leaving stage: LessonSandbox) throws(EngineError)
+    -> Bool
+  {
+    let latest = entries[start...].flatMap(\.statements)
+    guard latest.contains(where: \.isIdle), judge.startsRightAnswer(latest) else { return false }
+    if let wrong = judge.wrongAnswer(withStatementsOf: latest) {
+      return !judge.startsRightAnswer(wrong.inputs.map { TypedStatement(input: $0) })
+    }
+    guard latest.last?.isIdle == true else { return false }
+    return try guess(from: start, leaving: stage)?.hasSameSteps == true
   }
 
   /// The known mistake with the effect of the whole attempt, or of the latest answer alone.

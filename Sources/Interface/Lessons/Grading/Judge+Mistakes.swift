@@ -42,6 +42,12 @@ extension Judge {
   /// - Parameter isPending: whether a transaction is open. A statement such as `COMMIT` then means
   ///   something else in another session.
   func reply(toStatementsOf attempt: [TypedStatement], isPending: Bool = false) -> String? {
+    wrongAnswer(withStatementsOf: attempt, isPending: isPending)?.reply
+  }
+
+  func wrongAnswer(withStatementsOf attempt: [TypedStatement], isPending: Bool = false)
+    -> Exercise.Answer?
+  {
     let typed = attempt.withoutUndone
     guard let last = typed.last, last == attempt.last else { return nil }
     func isTyped(_ inputs: [Input], by isSame: (Input, Input) -> Bool) -> Bool {
@@ -57,7 +63,7 @@ extension Judge {
       isTyped($0.inputs) { $0.canonicalText == $1.canonicalText }
     }.sorted { $0.inputs.count > $1.inputs.count }
     let exact = matches.first { $0.inputs.last?.address == last.input.address }
-    return (exact ?? (isPending ? nil : matches.first))?.reply
+    return exact ?? (isPending ? nil : matches.first)
   }
 
   /// The feedback of the `wrong` block that has the same effect as the attempt.
