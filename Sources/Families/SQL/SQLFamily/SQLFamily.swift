@@ -55,11 +55,8 @@ private let shellSupport: ShellSupport = {
     "58P01", "22023",
   ]
   shell.isTypo = { $0.category == .syntax || undefined.contains($0.code) }
-  shell.quotedValueSite = { error in
-    let isColumn = error.code == "42703" && error.message.hasSuffix("\" does not exist")
-    let isValue = isColumn && !error.message.contains("\" of relation \"")
-    return isValue || error.message.hasPrefix("zero-length delimited") ? .atError : nil
-  }
+  // An undefined column, or the syntax error of an empty name.
+  shell.quotedValueSite = { ["42703", "42601"].contains($0.code) ? .atError : nil }
   shell.variableSites = { SQLScripts.variableSites(in: $0, $1) }
   shell.psqlDialect = SQLScripts()
   shell.insertTarget = { (source, execute) throws(EngineError) in

@@ -35,9 +35,7 @@ private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   shell.tools = ["nodetool"]
   // A name could begin a function call, so the parser fails only at the token after it.
-  shell.quotedValueSite = {
-    $0.category == .syntax && $0.message.contains("no viable alternative") ? .beforeError : nil
-  }
+  shell.quotedValueSite = { $0.category == .syntax ? .beforeError : nil }
   shell.variableSites = { text, session in
     let all = session.promptSupport?.tokens(in: VariableSite.lexable(text)) ?? []
     var tokens = all.filter { $0.kind != .comment }.map(\.range)

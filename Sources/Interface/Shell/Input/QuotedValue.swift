@@ -18,12 +18,13 @@ enum QuotedValue {
     guard let token = quotedToken(endingAt: trimmedEnd(of: bytes[..<end]), in: bytes),
       site == .beforeError || token.lowerBound == span.start
     else { return nil }
-    // A name is likelier if a similar one exists, unless the token is compared with something.
-    let before = bytes[..<trimmedEnd(of: bytes[..<token.lowerBound])].last ?? 0
-    let introducers = site == .beforeError ? "=<>(,:[{+" : "=<>"
-    guard introducers.utf8.contains(before) || site == .atError && error.hint == nil else {
-      return nil
-    }
+    // A name is likelier, unless the token is compared with something or is in a list of values.
+    let earlier = bytes[..<trimmedEnd(of: bytes[..<token.lowerBound])]
+    let words = String(decoding: earlier, as: UTF8.self).lowercased().split { !$0.isLetter }
+    let hasList = site == .beforeError || words.contains { ["values", "in"].contains($0) }
+    let introducers = hasList ? "=<>(,:[{+" : "=<>"
+    guard introducers.utf8.contains(earlier.last ?? 0) || words.last?.hasSuffix("like") == true
+    else { return nil }
     let value = String(decoding: bytes[token].dropFirst().dropLast(), as: UTF8.self)
       .replacing("\"\"", with: "\"").replacing("'", with: "''")
     let example = value.utf8.count <= shownSizeBytesMax ? ": '\(value)'" : "."
