@@ -136,6 +136,13 @@ struct RingPictureTests {
     #expect(set.contains("2 ✝ old l") && !set.contains("✝ row"), "\(set)")
   }
 
+  @Test func `an expired cell is not drawn as live`() {
+    start("tokens=1")
+    let live = run("UPDATE k.t USING TTL 5 SET v = 7 WHERE id = 1;", #"\view write"#)
+    let expired = run(#"\advance 6s"#, #"\view write"#)
+    #expect(live.contains("+1 v=7") && expired.contains("+1 ✝ expired"), "\(live)\n\(expired)")
+  }
+
   @Test func `a memtable of four rows fills, flushes and compacts within a dozen writes`() {
     start(
       "tokens=1",

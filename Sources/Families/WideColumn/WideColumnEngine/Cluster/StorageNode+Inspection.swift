@@ -115,7 +115,8 @@ extension StorageNode {
   /// - Parameter changes: the write whose rows are marked.
   package func storedTable(_ table: UInt32, following changes: [Mutation.Change]) -> StoredTable {
     guard let tree = core.store.trees[table] else { return StoredTable() }
-    return StoredRows(tree, following: changes).table(log: core.store.log) {
+    let now = core.environment.time.nowMilliseconds
+    return StoredRows(tree, at: now, following: changes).table(log: core.store.log) {
       (try? find($0, in: table).isReplaced) == true
     }
   }

@@ -122,6 +122,8 @@ extension StorageInspector {
       tables: tables, entryCount: tables.reduce(0) { $0 + $1.memtable.entryCount },
       unsyncedRecordCount: store.log.log.unsyncedRecordCount, durableLSN: store.log.log.durableLSN,
       currentTable: lastUsedTree?.table.qualifiedName,
-      newestWrites: lastUsedTree.map { StoredRows($0).newestInMemtable(countMax: 8) } ?? [])
+      newestWrites: lastUsedTree.map {
+        StoredRows($0, at: store.environment.time.nowMilliseconds).newestInMemtable(countMax: 8)
+      } ?? [])
   }
 }

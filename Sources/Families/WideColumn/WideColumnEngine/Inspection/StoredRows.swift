@@ -70,11 +70,12 @@ struct StoredRows {
 
   private let tree: TableTree
   private let writer: CellKeyFormatter
+  private let nowMilliseconds: Int64
   /// The keys and timestamps of the followed write's cells.
   private let followed: [(key: [UInt8], timestamp: Int64)]
 
-  init(_ tree: TableTree, following changes: [Mutation.Change] = []) {
-    self.tree = tree
+  init(_ tree: TableTree, at nowMilliseconds: Int64, following changes: [Mutation.Change] = []) {
+    (self.tree, self.nowMilliseconds) = (tree, nowMilliseconds)
     writer = CellKeyFormatter(table: tree.table)
     followed = changes.map { ($0.key, $0.timestamp) }
   }
@@ -198,6 +199,10 @@ struct StoredRows {
       guard let location else { return }
       let name = writer.columnText(location.columnID, path: location.path)
       if case .tombstone? = StoredCell.Header(cell)?.kind { return row.cells.append("✝ \(name)") }
+      if case .expiring(let end, _)? = StoredCell.Header(cell)?.kind, end <= nowMilliseconds {
+        if !row.cells.contains("✝ expired") { row.cells.append("✝ expired") }
+        return
+      }
       row.isDeletion = false
       let value = writer.valueText(key: entry.key, cell: cell)
       if location.columnID != StorageKey.markerID {
