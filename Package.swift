@@ -155,7 +155,7 @@ let libraries: [Target] = [
   module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
   module("Libraries/DataFormats", uses: ["Core", "EngineAPI"]),
-  module("Libraries/DateTime", uses: ["Core"]),
+  module("Libraries/DateTime", uses: ["Core"], embedsText: true),
   module("Libraries/Digests", uses: ["CDigests"]),
   module("Libraries/Geo", uses: ["Core"]),
   module(

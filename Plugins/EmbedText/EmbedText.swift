@@ -2,13 +2,16 @@ import Foundation
 import PackagePlugin
 
 /// Compiles text files into a module, as `EmbeddedText.files`: the lessons into `BundledLessons`,
-/// and each engine's `Manual.md` into that engine.
+/// the time zones into `DateTime`, and each engine's `Manual.md` into that engine.
 @main struct EmbedText: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let root = context.package.directoryURL
     let (folder, paths) =
-      target.name == "BundledLessons"
-      ? (root, try lessonPaths(in: root)) : (target.directoryURL, ["Manual.md"])
+      switch target.name {
+      case "BundledLessons": (root, try lessonPaths(in: root))
+      case "DateTime": (target.directoryURL, ["TimeZones.txt"])
+      default: (target.directoryURL, ["Manual.md"])
+      }
     let script = root.appending(path: "Scripts/embed-text")
     let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedText.swift")
     return [

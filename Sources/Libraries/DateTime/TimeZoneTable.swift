@@ -6,10 +6,10 @@ import Synchronization
 /// Each row has the zone's name, its local time types (`abbreviation:seconds east:daylight
 /// saving`), the rule for the years after the last transition (`=EST5EDT,…`), and the transitions
 /// (seconds since the previous one in base 36, then a dot and the zero-based index of the new
-/// type). Lines that start with a space continue the row.
+/// type). Lines that start with a space continue the row. The last rows are links: `Name = Zone`.
 ///
-/// **Source:** the IANA time zone database. `Scripts/time-zones` generates the files in `Zones/`,
-/// whose first lines name the release.
+/// **Source:** the IANA time zone database. `Scripts/time-zones` generates `TimeZones.txt`, whose
+/// first line names the release.
 public enum TimeZoneTable {
   /// Looks up a zone by name, ignoring case. Returns its canonical spelling and its rules.
   public static func zone(named name: String) -> (name: String, rules: TimeZoneRules)? {
@@ -33,20 +33,12 @@ public enum TimeZoneTable {
   private static let entries: [UInt64: Entry] = {
     var result: [UInt64: Entry] = [:]
     result.reserveCapacity(800)
-    for part in parts {
-      for row in rows(of: part) {
-        let name = row.prefix { $0 != UInt8(ascii: " ") }
-        let rest = TableSlice(text: part, range: name.range.upperBound..<row.range.upperBound)
-        result[hash(name.bytes)] = Entry(name: name, zone: Zone(rest))
-      }
-    }
-    for link in rows(of: links) {
-      let name = link.prefix { $0 != UInt8(ascii: " ") }
-      // A link row has the form `Name = Zone`.
-      let zone = link.bytes.dropFirst(name.range.count + 3)
-      if let entry = result[hash(zone)] {
-        result[hash(name.bytes)] = Entry(name: name, zone: entry.zone)
-      }
+    for row in rows(of: EmbeddedText.files[0].text).dropFirst() {
+      let name = row.prefix { $0 != UInt8(ascii: " ") }
+      let rest = TableSlice(text: row.text, range: name.range.upperBound..<row.range.upperBound)
+      let isLink = rest.text.withUTF8Buffer { $0[rest.range].starts(with: " = ".utf8) }
+      let zone = isLink ? result[hash(rest.bytes.dropFirst(3))]?.zone : Zone(rest)
+      result[hash(name.bytes)] = zone.map { Entry(name: name, zone: $0) }
     }
     return result
   }()
