@@ -154,9 +154,9 @@ let libraries: [Target] = [
   module("Libraries/Collations", uses: ["Core", "UnicodeText"]),
   module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
-  module("Libraries/DataFormats", uses: ["Core", "EngineAPI"]),
+  module("Libraries/DataFormats", uses: ["CExpat", "CICU", "Core", "EngineAPI"]),
   module("Libraries/DateTime", uses: ["Core"], embedsText: true),
-  module("Libraries/Digests", uses: ["CDigests"]),
+  module("Libraries/Digests", uses: ["CCrypt", "CDigests"]),
   module("Libraries/Geo", uses: ["Core"]),
   module(
     "Libraries/JavaScript",
@@ -222,7 +222,9 @@ let teaching: [Target] = [
 
 let interface: [Target] = [
   module("Interface/BundledLessons", embedsText: true),
-  module("Interface/ImportExport", uses: ["Compression", "DataFormats", "DateTime", "EngineAPI"]),
+  module(
+    "Interface/ImportExport",
+    uses: ["CSQLite", "Compression", "DataFormats", "DateTime", "EngineAPI"]),
   module(
     "Interface/Lessons",
     uses: [
@@ -248,9 +250,12 @@ let platform: [Target] = [
   module("Platform/TLS", uses: ["COpenSSL", "Digests", "EngineAPI"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
+  .systemLibrary(name: "CCrypt", path: "Sources/Platform/C/CCrypt"),
   .systemLibrary(name: "CDigests", path: "Sources/Platform/C/CDigests"),
   .systemLibrary(name: "CEdit", path: "Sources/Platform/C/CEdit"),
+  .systemLibrary(name: "CExpat", path: "Sources/Platform/C/CExpat"),
   .target(name: "CFibers", path: "Sources/Platform/C/CFibers"),
+  .systemLibrary(name: "CICU", path: "Sources/Platform/C/CICU"),
   .target(
     name: "CLua", path: "Sources/Platform/C/CLua",
     cSettings: luaLibraries.isEmpty ? [] : [.define("LOUPE_HAS_LUA")],
@@ -266,6 +271,7 @@ let platform: [Target] = [
   .systemLibrary(name: "CLongDouble", path: "Sources/Platform/C/CLongDouble"),
   .target(name: "CStartup", path: "Sources/Platform/C/CStartup"),
   .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
+  .systemLibrary(name: "CSQLite", path: "Sources/Platform/C/CSQLite"),
   .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
 ]
 

@@ -11,7 +11,8 @@ enum ImportRules {
   /// The system modules and C wrappers that a module may import.
   private static let outside: [String: [String]] = [
     "EngineAPI": ["CFibers", "Synchronization"], "DateTime": ["Synchronization"],
-    "Compression": ["CCompression"], "Digests": ["CDigests"],
+    "Compression": ["CCompression"], "Digests": ["CCrypt", "CDigests"],
+    "DataFormats": ["CExpat", "CICU"], "ImportExport": ["CSQLite"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
     "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"], "POSIX": ["Glibc", "Darwin"],

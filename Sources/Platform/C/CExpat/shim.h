@@ -1,0 +1,6 @@
+#ifndef LOUPE_CEXPAT_H
+#define LOUPE_CEXPAT_H
+
+#include <expat.h>
+
+#endif
