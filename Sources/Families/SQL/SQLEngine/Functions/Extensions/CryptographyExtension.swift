@@ -48,6 +48,9 @@ enum CryptographyExtension {
     UInt8(truncatingIfNeeded: context.random.nextUnique() >> 24)
   }
 
+  /// A hash of this cost takes a few seconds.
+  private static let costMax = 16
+
   private static let passwords: [FunctionDefinition] = [
     function("gen_salt(text) text", .volatile) { a, context throws(EngineError) in
       try salt(a[0].string, rounds: 6, &context)
@@ -56,12 +59,18 @@ enum CryptographyExtension {
       try salt(a[0].string, rounds: a[1].position, &context)
     },
     function("crypt(text, text) text") { a, context throws(EngineError) in
-      guard let salt = BcryptSalt(a[1].bytes) else {
+      try context.budget.checkLimits()
+      if let cost = Bcrypt.cost(of: a[1].string), cost > costMax {
+        throw .sql(
+          .programLimitExceeded, "bcrypt cost \(cost) exceeds the maximum of \(costMax)",
+          hint: "Each step doubles the time, and the hash cannot be interrupted.")
+      }
+      guard let hash = Bcrypt.hash(a[0].bytes, salt: a[1].string) else {
         throw .sql(
           .invalidParameterValue, "invalid salt",
           hint: "Use gen_salt('bf'), the only supported algorithm.")
       }
-      return .text(try Bcrypt.hash(a[0].bytes, salt, budget: context.budget))
+      return .text(hash)
     },
   ]
 
@@ -74,10 +83,10 @@ enum CryptographyExtension {
       }
       throw .sql(.invalidParameterValue, "gen_salt: Unknown salt algorithm")
     }
-    guard (4...31).contains(rounds) else {
+    let bytes = (0..<16).map { _ in randomByte(&context) }
+    guard let salt = Bcrypt.salt(cost: rounds, random: bytes) else {
       throw .sql(.invalidParameterValue, "gen_salt: Incorrect number of rounds")
     }
-    let bytes = (0..<16).map { _ in randomByte(&context) }
-    return .text(BcryptSalt(cost: rounds, bytes: bytes).text)
+    return .text(salt)
   }
 }
