@@ -98,6 +98,8 @@ struct Program {
     do throws(EngineError) {
       if let name = options.family {
         workbench.current.switchTo(family: try workbench.families.requireIndex(named: name))
+      } else if options.importedPath != nil, let index = families.index(forScript: "dump.sql") {
+        workbench.current.switchTo(family: index)
       }
     } catch {
       return reportUsageError(error.message, hint: error.hint)
@@ -325,7 +327,9 @@ struct Program {
   }
 
   func play(_ options: Arguments, _ console: Console) -> ExitStatus {
-    let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
+    var inputs = options.inputs
+    if inputs.isEmpty, options.command != .serve { inputs = [.file("-")] }
+    if let command = options.importCommand { inputs.insert(.text(command), at: 0) }
     console.printer.hints.familyHints = FamilyHints()
     console.script.picksFamilyByExtension = options.family == nil
     var worst = ExitStatus.ok

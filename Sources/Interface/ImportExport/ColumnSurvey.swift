@@ -13,6 +13,7 @@ struct ColumnSurvey {
   private(set) var textCandidates: TypeCandidates?
   /// The first cell that can be parsed in two ways, as a number or as a date.
   private(set) var ambiguous: String?
+  var doubts = Doubts()
   private var outlierCount = 0
   /// The first outlier: a cell that can only be text, or shares no type with the earlier cells.
   private(set) var firstOutlier: (line: Int, text: String)?
@@ -62,6 +63,7 @@ struct ColumnSurvey {
     let plain = form == .json ? [] : classifier.candidates(of: cell)
     let own = plain.restricted(to: form, of: cell)
     textCandidates = form == .text ? textCandidates?.intersection(plain) ?? plain : []
+    if !own.isEmpty, form == .plain || form == .quoted { doubts.add(cell, own) }
     if own == .json { hasStructure = true }
     if own == .tf || own == .yesNo {
       let isTrue = cell.first.map { $0 | 0x20 == 116 || $0 | 0x20 == 121 } ?? false

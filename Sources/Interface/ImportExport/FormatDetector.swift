@@ -1,26 +1,53 @@
 import EngineAPI
 
 /// Detects a file's format from its first bytes, because file names are often wrong.
-enum FormatDetector {
-  private static let unsupportedFormats: [(start: [UInt8], what: String, hint: String)] = [
-    (
-      [0xD0, 0xCF, 0x11, 0xE0], "it is an old Excel file (.xls), or one with a password",
-      "Save it as .xlsx or .csv, without a password."
-    ),
-    (Array("PAR1".utf8) + [0x15], "it is a Parquet file", "Save it as .csv or .json."),
-    (Array("%PDF-".utf8), "it is a PDF", "Copy its tables into a .csv file first."),
-    (
-      Array("SQLite format".utf8), "it is a SQLite database", "Export its tables with sqlite3 -csv."
-    ),
-    ([0, 0, 0xFE, 0xFF], "it is in UTF-32", "Convert it with iconv -f UTF-32 -t UTF-8."),
-    ([0xFF, 0xFE, 0, 0], "it is in UTF-32", "Convert it with iconv -f UTF-32 -t UTF-8."),
+public enum FormatDetector {
+  /// What `\import` makes of a file.
+  public enum Content: Sendable {
+    case table
+    /// A SQLite database.
+    case database
+    /// A script of SQL statements, such as a dump.
+    case dump
+  }
+
+  private static let scriptStarts = [
+    "\\restrict ", "begin;", "begin transaction;", "create database ", "create schema ",
+    "create table ", "drop table ",
+    "insert into ", "pragma foreign_keys", "set statement_timeout", "/*!4", "/*m!9",
   ]
 
-  /// - Throws: `import` for a well-known format that is not text.
-  static func rejectBinary(_ head: [UInt8]) throws(EngineError) {
-    if let refusal = unsupportedFormats.first(where: { head.starts(with: $0.start) }) {
-      throw .file(refusal.what, hint: refusal.hint)
-    }
+  /// - Throws: `import` for a format that Loupe does not read.
+  public static func content(of file: SourceFile) throws(EngineError) -> Content {
+    if file.head.starts(with: SQLiteDatabase.signature) { return .database }
+    do throws(EngineError) {
+      try ForeignFormat.reject(file)
+      let lines = file.headText.split(whereSeparator: \.isNewline)
+      let first = lines.first { !$0.hasPrefix("--") }?.lowercased() ?? ""
+      let isScript =
+        file.contentName.lowercased().hasSuffix(".sql") || isPostgreSQLDump(lines.prefix(5))
+        || !["csv", "tsv"].contains(file.fileExtension)
+          && scriptStarts.contains(where: first.hasPrefix)
+      guard isScript, file.archive == nil else { return .table }
+      if first.hasPrefix("pragma ") { throw ForeignFormat.sqliteDump.error(for: file.name) }
+      let mySQLStarts = ["CREATE TABLE `", "CREATE TABLE IF NOT EXISTS `", "INSERT INTO `"]
+      if !isPostgreSQLDump(lines.prefix(5)),
+        lines.contains(where: { mySQLStarts.contains(where: $0.hasPrefix) })
+      {
+        throw ForeignFormat.mySQLDump.error(for: file.name)
+      }
+      return .dump
+    } catch { throw error.inFile(file.name) }
+  }
+
+  /// Whether the first lines of a script have the title that pg_dump or pg_dumpall writes.
+  public static func isPostgreSQLDump(_ lines: ArraySlice<Substring>) -> Bool {
+    lines.contains { $0.hasPrefix("-- PostgreSQL database ") }
+  }
+
+  /// Whether the last bytes of a script have the comment with which those programs end.
+  public static func endsPostgreSQLDump(_ tail: [UInt8]) -> Bool {
+    tail.indices.contains { tail[$0...].starts(with: " dump complete".utf8) }
   }
 
   /// - Throws: `import` if the file lacks its header or is not in a tabular format.
@@ -29,7 +56,7 @@ enum FormatDetector {
   {
     if file.archive != nil { return .workbook }
     let (head, ending) = (file.head, file.fileExtension)
-    try rejectBinary(head)
+    try ForeignFormat.reject(file)
     let isNamedJSON = file.isNamedJSON
     let text = head.lazy.filter { $0 > 0x20 && $0 < 0x80 }
     var marks = text.prefix(2).makeIterator()

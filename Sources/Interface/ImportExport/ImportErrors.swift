@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Errors in an imported file or in its import options.
@@ -19,7 +20,7 @@ extension EngineError {
 
   /// Prefixes an import error with the file name. Other errors are returned unchanged.
   func inFile(_ name: String) -> EngineError {
-    guard code == Self.importCode else { return self }
+    guard code == Self.importCode || code == Self.encodingCode else { return self }
     var error = self
     error.message = "\(name), \(message)"
     return error

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// User overrides for the settings that are inferred from a file.
@@ -18,11 +19,13 @@ public struct ImportOptions: Equatable, Sendable {
       name: "header", syntax: "yes | no", summary: "whether the first row holds the column names"),
     Option(name: "skip", syntax: "COUNT", summary: "rows to skip above the header"),
     Option(name: "omit", syntax: "LINE,…", summary: "lines to leave out, such as totals"),
+    Option(name: "quotes", syntax: "yes | no", summary: "whether quotes enclose cells"),
     Option(
-      name: "encoding", syntax: "utf-8 | utf-16le | utf-16be | latin1",
+      name: "encoding", syntax: "utf-8 | windows-1252 | windows-1250 | utf-16le | NAME",
       summary: "the character encoding"),
     Option(name: "decimal", syntax: ". | ,", summary: "the decimal mark"),
     Option(name: "dates", syntax: "dmy | mdy", summary: "whether 01/02 is in February or January"),
+    Option(name: "years", syntax: "YEAR", summary: "the earliest year that two digits can mean"),
     Option(
       name: "types", syntax: "COLUMN=TYPE,…",
       summary: ValueType.allCases.map(\.rawValue).joined(separator: ", ")),
@@ -32,6 +35,7 @@ public struct ImportOptions: Equatable, Sendable {
       name: "key", syntax: "COLUMN | none",
       summary: "the key column, in kv, cql, stream, doc and search"),
     Option(name: "sheet", syntax: "NAME", summary: "the workbook sheet (default: the first)"),
+    Option(name: "table", syntax: "NAME", summary: "one table of a SQLite database"),
     Option(
       name: "rows", syntax: "MEMBER | none",
       summary: "the member of a JSON object that holds the rows"),
@@ -55,6 +59,7 @@ public struct ImportOptions: Equatable, Sendable {
 
   public var target: String?
   public var separator: Separator?
+  public var hasQuotes = true
   public var hasHeader: Bool?
   public var skippedCount: Int?
   public var omittedLines: Set<Int> = []
@@ -62,10 +67,13 @@ public struct ImportOptions: Equatable, Sendable {
   public var hasDecimalComma: Bool?
   /// Whether dates are written day first; nil to infer it.
   public var startsWithDay: Bool?
+  /// The first of the hundred years that two digits stand for.
+  public var firstYear: Int?
   public var types: [TableShape.Column] = []
   public var nullWords: [String] = []
   public var keepsBlankRows = false
   public var sheet: String?
+  public var table: String?
   public var format: Format?
   /// The JSON member that holds the rows; empty for none, nil to infer it.
   public var rowsMember: String?
@@ -81,6 +89,7 @@ public struct ImportOptions: Equatable, Sendable {
 
   var convertsValues: Bool {
     !types.isEmpty || !nullWords.isEmpty || hasDecimalComma != nil || startsWithDay != nil
+      || firstYear != nil
   }
 
   /// One warning for each option that does not apply to a file.
@@ -133,6 +142,13 @@ public struct ImportOptions: Equatable, Sendable {
     case "header":
       guard let flag = Self.flag(value) else { throw wrong }
       hasHeader = flag
+    case "quotes":
+      guard let flag = Self.flag(value) else { throw wrong }
+      hasQuotes = flag
+    case "years":
+      guard let year = Int(value), (1000...9900).contains(year) else { throw wrong }
+      firstYear = year
+    case "table": table = value
     case "blank":
       guard let keeps = ["skip": false, "null": true][value.lowercased()] else { throw wrong }
       keepsBlankRows = keeps
@@ -143,7 +159,7 @@ public struct ImportOptions: Equatable, Sendable {
       let lines = value.split(separator: ",").map { Int($0) ?? 0 }
       guard !lines.isEmpty, lines.allSatisfy({ $0 > 0 }) else { throw wrong }
       omittedLines.formUnion(lines)
-    case "encoding": encoding = try TextEncoding.named(value)
+    case "encoding": encoding = try TextEncoding(option: value)
     case "decimal":
       guard let mark = [",": true, "comma": true, ".": false, "point": false][value] else {
         throw wrong

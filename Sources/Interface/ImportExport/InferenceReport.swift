@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Describes the settings that were inferred for a file, each with the option that overrides it.
@@ -11,6 +12,8 @@ struct InferenceReport {
   ]
 
   private(set) var all: [InferredSetting] = []
+  /// The settings that call a column text, which an existing table can make untrue.
+  private(set) var textNotes: [(column: Int, text: String)] = []
   /// Lines already reported as probably not data, such as totals or units.
   private var reportedLines: Set<Int> = []
 
@@ -20,25 +23,34 @@ struct InferenceReport {
     last: Record
   ) {
     switch file.plan {
-    case .delimited(let dialect, let encoding):
+    case .delimited(let dialect):
       add(dialect)
-      add(encoding)
+      addEncoding(of: file)
       add(file.layout)
-      addUnused(["sheet", "rows"], file, "CSV")
-    case .json(_, _, let encoding), .documents(_, let encoding), .messages(_, _, let encoding):
-      if case .json(let reader) = rows.reader { add(reader.values, encoding, file) }
+      if case .delimited(let reader) = rows.reader { add(reader) }
+      addUnused(["sheet", "rows", "table"], file, "CSV")
+    case .json, .documents, .messages:
+      if case .json(let reader) = rows.reader { add(reader.values, file) }
+    case .database:
+      for (index, position) in file.positions.enumerated() {
+        guard case .table(let reader) = rows.reader, reader.hasBlob(position) else { continue }
+        let name = file.shape.columns[index].name
+        add(textColumn: index, "blobs in \(name) become \\x and hexadecimal digits", "")
+      }
+      addUnused(["separator", "quotes", "header", "skip", "sheet", "rows"], file, "a database")
     case .workbook(let workbook, let sheet):
       let others = workbook.sheets.map(\.name).filter { $0 != sheet.name }
       let more = others.isEmpty ? "" : "; other sheets: \(others.joined(separator: ", "))"
       add("sheet `\(sheet.name)`\(more)", others.first.map { "sheet='\($0)'" } ?? "")
       add(file.layout)
       if case .sheet(let reader) = rows.reader { add(reader) }
-      addUnused(["separator", "encoding", "rows"], file, "a workbook")
+      addUnused(["separator", "quotes", "encoding", "rows", "table"], file, "a workbook")
     }
     addNames(file, names)
     addNumbers(file, columns)
     addDates(file, columns)
-    if file.rowCount > 1 { addTotal(last) }
+    addDoubts(file, columns)
+    if case .database = file.plan {} else if file.rowCount > 1 { addTotal(last) }
     addOutlierLines(file, columns)
     addOutlierColumns(file, columns)
     addKeptPlaceholder(file, columns)
@@ -51,20 +63,20 @@ struct InferenceReport {
   }
 
   /// Creates the report for a file of whole documents.
-  init(_ file: TableFile, _ reader: JSONDocumentReader, _ encoding: TextEncoding) {
-    add(reader.values, encoding, file)
+  init(_ file: TableFile, _ reader: JSONDocumentReader) {
+    add(reader.values, file)
     if let line = reader.wrappedLine {
       add("a value that is not an object, as in line \(line), is stored under `value`")
     }
   }
 
   /// Creates the report for a file of messages.
-  init(_ file: TableFile, _ reader: JSONMessageReader, _ encoding: TextEncoding) {
+  init(_ file: TableFile, _ reader: JSONMessageReader) {
     add("each JSON value is stored unchanged")
-    add(reader.values, encoding, file)
+    add(reader.values, file)
   }
 
-  private mutating func add(_ values: JSONValues, _ encoding: TextEncoding, _ file: TableFile) {
+  private mutating func add(_ values: JSONValues, _ file: TableFile) {
     if let member = values.foundMember {
       add("the rows are the elements of `\(member)`", "rows=none")
     }
@@ -79,8 +91,8 @@ struct InferenceReport {
       add("the file is one document, including `\(member)`", "rows='\(member)'")
     }
     if let line = values.firstCommentLine { add("comments, as in line \(line), are skipped") }
-    if encoding != .utf8 { add(encoding) }
-    addUnused(["separator", "header", "skip", "blank", "sheet"], file, "JSON")
+    if file.encoding != .utf8 { addEncoding(of: file) }
+    addUnused(["separator", "quotes", "header", "skip", "blank", "sheet", "table"], file, "JSON")
   }
 
   private mutating func add(_ sheet: SheetReader) {
@@ -89,6 +101,29 @@ struct InferenceReport {
     }
     if let line = sheet.firstUncomputedLine {
       add("formulas without a saved result, as in line \(line), are read as NULL")
+    }
+  }
+
+  private mutating func add(_ reader: DelimitedReader) {
+    if let (line, text) = reader.firstStrayQuote {
+      add("stray quotes are kept, as in `\(text)` in line \(line)", "quotes=no")
+    }
+    guard reader.longRowCount > 0 else { return }
+    let lines = "lines \(reader.longestRow.lowerBound) to \(reader.longestRow.upperBound)"
+    add(
+      reader.longRowCount == 1
+        ? "quotes join \(lines) into one row"
+        : "quotes join lines in \(reader.longRowCount) rows; the longest is \(lines)", "quotes=no")
+  }
+
+  /// Reports the columns that stay text because their cells have two plausible readings.
+  private mutating func addDoubts(_ file: TableFile, _ columns: [ColumnSurvey]) {
+    for (index, shown) in file.shape.columns.enumerated() where shown.type == .text {
+      guard let reason = columns[index].doubts.reason else { continue }
+      add(
+        textColumn: index,
+        "\(shown.name) is text: \(reason.text)",
+        reason.options ?? ImportOptions.option(shown.name, as: reason.type))
     }
   }
 
@@ -111,6 +146,11 @@ struct InferenceReport {
     all.append(InferredSetting(text, otherwise: otherwise))
   }
 
+  private mutating func add(textColumn: Int, _ text: String, _ otherwise: String) {
+    textNotes.append((textColumn, text))
+    add(text, otherwise)
+  }
+
   private mutating func add(_ dialect: Dialect) {
     guard let separator = dialect.separator else {
       return add("each line is one cell", "separator=;")
@@ -124,8 +164,9 @@ struct InferenceReport {
     separator == 9 ? "tabs" : "`\(Dialect.name(of: separator))`"
   }
 
-  private mutating func add(_ encoding: TextEncoding) {
-    add("encoding \(encoding.rawValue)", "encoding=\(encoding == .utf8 ? "latin1" : "utf-8")")
+  private mutating func addEncoding(of file: TableFile) {
+    let other = "encoding=\(file.encoding == .utf8 ? "latin1" : "utf-8")"
+    add("encoding \(file.encoding.name)", file.source.mark == nil ? other : "")
   }
 
   private mutating func add(_ layout: Layout) {
@@ -217,18 +258,22 @@ struct InferenceReport {
 
   /// Reports columns that are text only because of a few cells.
   private mutating func addOutlierColumns(_ file: TableFile, _ columns: [ColumnSurvey]) {
+    let unit = if case .database = file.plan { "row" } else { "line" }
     var count = 0
     for (index, column) in columns.enumerated() where count < Self.outlierColumnCountMax {
       let shown = file.shape.columns[index]
       guard shown.type == .text else { continue }
       if let readings = column.textCandidates, !readings.isEmpty {
+        if case .database = file.plan { continue }
         let type = ColumnConverter(readings, file.preference).type
         let isExplicit = file.options.types.contains {
           $0.name.lowercased() == shown.name.lowercased()
         }
         guard type != .text, !isExplicit else { continue }
         count += 1
-        add("\(shown.name) is text, like its cells", ImportOptions.option(shown.name, as: type))
+        add(
+          textColumn: index, "\(shown.name) is text, like its cells",
+          ImportOptions.option(shown.name, as: type))
         continue
       }
       guard let odd = column.firstOutlier, !reportedLines.contains(odd.line) else { continue }
@@ -239,11 +284,13 @@ struct InferenceReport {
       if isNearlyTyped, NumberText.isZeroPadded(Array(odd.text.utf8)[...]) {
         let reason = "\(shown.name) is text, to keep the leading zero of `\(odd.text)`"
         let type = ColumnConverter(column.candidatesWithoutOutliers, file.preference).type
-        add(reason, type == .integer ? ImportOptions.option(shown.name, as: type) : "")
+        add(
+          textColumn: index, reason,
+          type == .integer ? ImportOptions.option(shown.name, as: type) : "")
         continue
       }
       add(
-        "\(shown.name) is text because of `\(odd.text)` in line \(odd.line)",
+        textColumn: index, "\(shown.name) is text because of `\(odd.text)` in \(unit) \(odd.line)",
         isNearlyTyped ? "null='\(odd.text)'" : "")
     }
   }

@@ -98,9 +98,11 @@ struct Layout: Equatable {
       let own = classifier.candidates(of: first, column)
       if let year = year(first, column) { years.append((column, year)) }
       guard !own.isEmpty else { continue }
-      hasValue = true
       var survey = ColumnSurvey()
       for record in rest { survey.add(record, column, &classifier) }
+      // `t` and `f` are also names.
+      if own == .tf, survey.candidates?.contains(.tf) != true { continue }
+      hasValue = true
       if let below = survey.commonCandidates, !below.isEmpty, below.isDisjoint(with: own) {
         return true
       }

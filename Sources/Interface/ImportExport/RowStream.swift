@@ -11,6 +11,7 @@ struct RowStream {
     case documents(JSONDocumentReader)
     case messages(JSONMessageReader)
     case sheet(SheetReader)
+    case table(SQLiteReader)
 
     func next(_ record: inout Record) throws(EngineError) -> Bool {
       switch self {
@@ -19,6 +20,7 @@ struct RowStream {
       case .documents(let reader): try reader.next(&record)
       case .messages(let reader): try reader.next(&record)
       case .sheet(let reader): try reader.next(&record)
+      case .table(let reader): try reader.next(&record)
       }
     }
   }
@@ -65,7 +67,7 @@ struct RowStream {
       } else {
         switch reader {
         case .delimited, .sheet: try fit(&record)
-        case .json, .documents, .messages: break
+        case .json, .documents, .messages, .table: break
         }
         return true
       }

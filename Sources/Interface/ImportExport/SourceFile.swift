@@ -1,4 +1,5 @@
 import Compression
+import DataFormats
 import EngineAPI
 
 /// The contents of a file that `\import`, `\copy` or a statement reads.
@@ -25,6 +26,9 @@ public final class SourceFile {
   private(set) var head: [UInt8] = []
   /// The archive, if the contents are a ZIP file with several entries, such as a workbook.
   private(set) var archive: ZipArchive?
+  private var isPacked = false
+  /// Set if the file is a database whose latest changes are in files beside it.
+  public var livePath: String?
 
   /// - Throws: `import` if the file is compressed in a way that is not supported.
   public init(_ name: String, budget: StatementBudget, open: @escaping Opening) throws(EngineError)
@@ -48,10 +52,12 @@ public final class SourceFile {
         }
       }
       try use(decompressed, named: Codec.uncompressedName(name))
+      isPacked = true
     }
     try readArchive()
     if let archive, let entry = archive.onlyFile {
       try use({ () throws(EngineError) in try archive.open(entry) }, named: entry.name)
+      isPacked = true
       try readArchive()
     }
     if let codec = Self.unsupportedCodecs.first(where: { head.starts(with: $0.magic) }) {
@@ -116,35 +122,47 @@ public final class SourceFile {
     } catch { throw error.inFile(name) }
   }
 
-  /// The contents as UTF-8 without a byte order mark, and the encoding that they were in.
-  public func text() throws(EngineError) -> (bytes: [UInt8], encoding: TextEncoding) {
+  /// The contents as UTF-8 without a byte order mark.
+  /// - Parameter encoding: nil for the one that the file declares, or else UTF-8.
+  public func text(as encoding: TextEncoding? = nil) throws(EngineError) -> [UInt8] {
     let bytes = try contents()
     do throws(EngineError) {
       try budget.checkLimits(taking: 2 * bytes.count)
-      try FormatDetector.rejectBinary(head)
-      var encoding = TextEncoding.detected(from: head[...]) ?? .utf8
-      if encoding == .utf8, String(validating: bytes, as: UTF8.self) == nil {
-        try checkWindows1252(hasEncodingOption: false)
-        encoding = .windows1252
-      }
-      return (try DecodedInput(MemoryInput(bytes), as: encoding).readAll(), encoding)
+      try ForeignFormat.reject(self)
+      let declared =
+        encoding ?? mark ?? XMLReader.declaredEncoding(in: head).flatMap(TextEncoding.init(named:))
+      return try DecodedInput(MemoryInput(bytes), as: declared ?? .utf8).readAll()
     } catch { throw error.inFile(name) }
   }
 
-  /// Checks that text that is not UTF-8 is plausible as windows-1252.
-  func checkWindows1252(hasEncodingOption: Bool) throws(EngineError) {
-    let evidence = try ByteEvidence(try open(), budget)
-    let option = hasEncodingOption ? ", or use `encoding=latin1` to read" : nil
-    if evidence.isDamagedUTF8 {
-      throw .file(
-        line: evidence.firstInvalidLine, "invalid byte sequence in a UTF-8 file",
-        hint: "Fix the line\(option.map { $0 + " the whole file as Latin-1" } ?? "").")
+  /// The contents for one reading. Packed ones are unpacked in full first, so that no statement of
+  /// a corrupt or truncated script runs.
+  public func script() throws(EngineError) -> any InputSource {
+    isPacked ? MemoryInput(try contents()) : try open()
+  }
+
+  /// The encoding that a byte order mark declares.
+  public var mark: TextEncoding? { TextEncoding.byteOrderMark(in: head[...])?.encoding }
+
+  /// The start of the contents as text, for recognizing a format.
+  var headText: String {
+    let input = DecodedInput(MemoryInput(Array(head.prefix(32 << 10))))
+    var bytes = [UInt8](repeating: 0, count: 64 << 10)
+    let count = bytes.withUnsafeMutableBytes { input.read(into: $0) }
+    return String(decoding: bytes[..<count], as: UTF8.self)
+  }
+
+  /// Reads the contents as UTF-8, to find the line that is not.
+  func requireUTF8(sizeBytesMax: Int = .max) throws(EngineError) {
+    let input = DecodedInput(try open(), as: .utf8)
+    var piece = [UInt8](repeating: 0, count: 64 << 10)
+    var sizeBytes = 0
+    while sizeBytes < sizeBytesMax,
+      case let count = piece.withUnsafeMutableBytes({ input.read(into: $0) }), count > 0
+    {
+      sizeBytes += count
+      try budget.checkLimits()
     }
-    if evidence.isOtherScript {
-      throw .file(
-        line: evidence.firstInvalidLine, "the text is neither UTF-8 nor windows-1252",
-        hint: "Convert it with iconv (for Cyrillic, `iconv -f CP1251 -t UTF-8`)"
-          + "\(option.map { $0 + " it unconverted" } ?? "").")
-    }
+    if let failure = input.failure { throw failure }
   }
 }

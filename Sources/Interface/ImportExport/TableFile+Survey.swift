@@ -3,9 +3,8 @@ import EngineAPI
 
 extension TableFile {
   /// Reads every row to infer the columns.
-  /// - Returns: the first line that is invalid in the assumed encoding; nil if all are valid.
-  func survey(_ findsKey: Bool) throws(EngineError) -> Int? {
-    guard layout.isValid else { return layout.headerLine }
+  func survey(_ findsKey: Bool) throws(EngineError) {
+    if !layout.isValid { try refuseText(at: layout.headerLine) }
     try source.budget.checkLimits(taking: 512 * layout.width)
     var rows = try stream()
     var columns = [ColumnSurvey](repeating: ColumnSurvey(), count: layout.width)
@@ -15,7 +14,7 @@ extension TableFile {
     var last = Record()
     (rowCount, sizeBytes) = (0, 0)
     while try rows.next(&record) {
-      guard record.isValidUTF8 else { return record.line }
+      if !record.isValidUTF8 { try refuseText(at: record.line) }
       if rowCount == 0, findsKey { keys = try keySurvey(of: rows) }
       if record.count > columns.count {
         columns += repeatElement(ColumnSurvey(), count: record.count - columns.count)
@@ -31,17 +30,22 @@ extension TableFile {
       rowCount += 1
       swap(&record, &last)
     }
-    if case .documents(let reader) = rows.reader, case .documents(_, let encoding) = plan {
-      plan = .documents(member: reader.values.foundMember ?? "", encoding)
+    if case .documents(let reader) = rows.reader {
+      plan = .documents(member: reader.values.foundMember ?? "")
       shape = TableShape(documentsNamed: shape.name)
       (positions, candidates, looseCandidates) = ([0], [.json], [.json])
-      inferredSettings = InferenceReport(self, reader, encoding).all
-    } else if case .messages(let reader) = rows.reader, case .messages(_, _, let encoding) = plan {
-      resolveMessages(reader, hasKey: keys?.uniqueIndex != nil, encoding)
+      inferredSettings = InferenceReport(self, reader).all
+    } else if case .messages(let reader) = rows.reader {
+      resolveMessages(reader, hasKey: keys?.uniqueIndex != nil)
     } else {
       try resolveColumns(columns, rows, keys, last: last)
     }
-    return nil
+  }
+
+  /// Reads the file again, to show the bytes that are not UTF-8.
+  private func refuseText(at line: Int) throws(EngineError) -> Never {
+    if encoding == .utf8 { try source.requireUTF8() }
+    throw .file(line: line, "the text is not valid UTF-8")
   }
 
   private func keySurvey(of rows: RowStream) throws(EngineError) -> KeySurvey {
@@ -51,10 +55,8 @@ extension TableFile {
     return KeySurvey(index: reader.keyName == nil ? nil : 1, isRequested: options.key != nil)
   }
 
-  private func resolveMessages(_ reader: JSONMessageReader, hasKey: Bool, _ encoding: TextEncoding)
-  {
-    plan = .messages(
-      member: reader.values.foundMember ?? "", key: hasKey ? options.key : "", encoding)
+  private func resolveMessages(_ reader: JSONMessageReader, hasKey: Bool) {
+    plan = .messages(member: reader.values.foundMember ?? "", key: hasKey ? options.key : "")
     shape = TableShape(documentsNamed: shape.name)
     candidates = [.json]
     if hasKey, let name = reader.keyName {
@@ -63,7 +65,7 @@ extension TableFile {
       candidates.append(nil)
     }
     (positions, looseCandidates) = (Array(candidates.indices), candidates)
-    inferredSettings = InferenceReport(self, reader, encoding).all
+    inferredSettings = InferenceReport(self, reader).all
   }
 
   /// The column names known so far.
@@ -78,8 +80,8 @@ extension TableFile {
   ) throws(EngineError) {
     var names = names(in: rows)
     names += repeatElement("", count: max(0, columns.count - names.count))
-    if case .json(let reader) = rows.reader, case .json(_, _, let encoding) = plan {
-      plan = .json(names: names, member: reader.values.foundMember ?? "", encoding)
+    if case .json(let reader) = rows.reader {
+      plan = .json(names: names, member: reader.values.foundMember ?? "")
     }
     positions = names.indices.filter { index in
       !names[index].isEmpty || index < columns.count && columns[index].valueCount > 0
@@ -95,15 +97,30 @@ extension TableFile {
     shape.keyIndex = keys?.uniqueIndex.flatMap { positions.firstIndex(of: $0) }
     // A key cannot be NULL.
     if let index = shape.keyIndex { kept[index].keepsPlaceholders = true }
+    // A database has a NULL of its own, so `n/a` is a value there.
+    if case .database = plan { for index in kept.indices { kept[index].keepsPlaceholders = true } }
     candidates = kept.map(\.commonCandidates)
     looseCandidates = kept.map(\.candidates)
     inferPreference()
+    for index in kept.indices {
+      kept[index].doubts.settle(ColumnConverter(candidates[index], preference), options)
+      if kept[index].doubts.reason != nil { candidates[index] = [] }
+    }
     shape.columns = zip(ColumnNames.unique(positions.map { (names[$0], $0) }), candidates).map {
       TableShape.Column($0, ColumnConverter($1, preference).type)
     }
+    if case .table(let reader) = rows.reader {
+      for (index, position) in positions.enumerated() {
+        shape.columns[index].type = reader.type(
+          ofColumn: position, found: candidates[index] == nil ? nil : shape.columns[index].type)
+      }
+      binaryPositions = Set(positions.filter(reader.isBinary))
+    }
     try applyTypes()
     if keys?.hasOnlyDigits == false { try checkConvertedKeys() }
-    inferredSettings = InferenceReport(self, kept, rows, names, last: last).all
+    let report = InferenceReport(self, kept, rows, names, last: last)
+    inferredSettings = report.all
+    textNotes = report.textNotes
   }
 
   /// Different texts, such as `1e3` and `1000`, can have the same value, and a family that upserts
@@ -129,9 +146,10 @@ extension TableFile {
     let known = candidates.compactMap { $0 }
     let hasComma = known.contains { $0.contains(.comma) && !$0.contains(.point) }
     let hasPoint = known.contains { $0.contains(.point) && !$0.contains(.comma) }
-    if case .delimited(let dialect, _) = plan {
+    if case .delimited(let dialect) = plan {
       preference.hasSemicolons = dialect.separator == UInt8(ascii: ";")
     }
+    preference.firstYear = options.firstYear ?? preference.firstYear
     preference.isExplicit = options.hasDecimalComma != nil
     preference.hasComma = options.hasDecimalComma ?? (hasComma == hasPoint ? nil : hasComma)
     func proves(_ order: DateOrder, _ other: DateOrder) -> Bool {

@@ -13,18 +13,19 @@ import EngineAPI
 public final class TableFile {
   /// The detected format, with the settings needed to read the file again.
   enum ReadPlan {
-    case delimited(Dialect, TextEncoding)
-    case json(names: [String], member: String?, TextEncoding)
+    case delimited(Dialect)
+    case json(names: [String], member: String?)
     /// JSON objects that are kept whole.
-    case documents(member: String?, TextEncoding)
+    case documents(member: String?)
     /// JSON values that keep their exact text.
-    case messages(member: String?, key: String?, TextEncoding)
+    case messages(member: String?, key: String?)
     case workbook(Workbook, Workbook.Sheet)
+    case database(SQLiteDatabase, table: String)
   }
 
   let source: SourceFile
   let options: ImportOptions
-  var plan = ReadPlan.json(names: [], member: nil, .utf8)
+  var plan = ReadPlan.json(names: [], member: nil)
   var layout = Layout()
   /// For each imported column, its position in the file and its candidate types.
   var positions: [Int] = []
@@ -39,7 +40,11 @@ public final class TableFile {
   /// The total size of all cells.
   public internal(set) var sizeBytes = 0
   public internal(set) var inferredSettings: [InferredSetting] = []
+  /// The positions of the columns that hold only bytes, which a database file can have.
+  var binaryPositions: Set<Int> = []
+  var textNotes: [(column: Int, text: String)] = []
   var name: String { source.name }
+  var encoding: TextEncoding { options.encoding ?? source.mark ?? .utf8 }
 
   /// Scans a whole file to infer its format and columns.
   /// - Parameters:
@@ -67,10 +72,26 @@ public final class TableFile {
     } catch { throw error.inFile(source.name) }
   }
 
+  /// Scans one table of a database.
+  /// - Throws: `import` for a damaged file; `interrupted`.
+  public init(
+    _ database: SQLiteDatabase, table: String, _ options: ImportOptions, findsKey: Bool
+  ) throws(EngineError) {
+    source = database.source
+    self.options = options
+    shape = TableShape(name: options.target ?? SQLiteSchema.name(ofTable: table), columns: [])
+    plan = .database(database, table: table)
+    do throws(EngineError) {
+      layout.names = try database.columns(of: table).map(\.name)
+      layout.width = layout.names.count
+      try survey(findsKey)
+    } catch { throw error.inFile(source.name) }
+  }
+
   /// The member names of the file's first value; empty if it is not JSON.
   private var firstMembers: [String] {
     let first = source.head.first { !ASCII.isSpace($0) && $0 != UInt8(ascii: "[") }
-    guard first == UInt8(ascii: "{"), let input = try? elements(.utf8) else { return [] }
+    guard first == UInt8(ascii: "{"), let input = try? elements() else { return [] }
     var record = Record()
     let reader = JSONReader(input, rowsMember: "")
     return (try? reader.next(&record)) == true ? reader.names : []
@@ -99,34 +120,27 @@ public final class TableFile {
       }
     if form == .workbook {
       guard let archive = source.archive else { throw .file("it is not an Excel workbook") }
-      return try analyze(sheetsOf: try Workbook(archive), findsKey)
+      return try analyze(sheetsOf: try Workbook(archive, name: name), findsKey)
     }
     // Each line of JSON Lines is a row, even if there is only one.
     let isLines = ["jsonl", "ndjson"].contains(source.fileExtension)
     let member = options.rowsMember ?? (isLines ? "" : nil)
-    var encoding = options.encoding ?? TextEncoding.detected(from: source.head[...]) ?? .utf8
-    while true {
-      if form == .json, keepsMessages {
-        plan = .messages(member: member, key: findsKey ? options.key : "", encoding)
-      } else if form == .json {
-        plan =
-          keepsDocuments
-          ? .documents(member: member, encoding) : .json(names: [], member: member, encoding)
-        layout = Layout()
-      } else {
-        let guess = try DialectGuess(options, source.budget) { () throws(EngineError) in
-          try decoded(encoding)
-        }
-        plan = .delimited(guess.dialect, encoding)
-        layout = Layout(guess.records, options)
+    if form == .json, keepsMessages {
+      plan = .messages(member: member, key: findsKey ? options.key : "")
+    } else if form == .json {
+      plan = keepsDocuments ? .documents(member: member) : .json(names: [], member: member)
+    } else {
+      let guess = try DialectGuess(options, source.budget) { () throws(EngineError) in try decoded()
       }
-      guard let line = try survey(findsKey) else { return }
-      guard encoding == .utf8, options.encoding == nil else {
-        throw .file(line: line, "the text is not valid \(encoding.rawValue.uppercased())")
+      plan = .delimited(guess.dialect)
+      layout = Layout(guess.records, options)
+    }
+    do throws(EngineError) { try survey(findsKey) } catch {
+      // Text in another encoding can look malformed, but the encoding is the cause.
+      if error.code == EngineError.importCode, encoding == .utf8 {
+        try source.requireUTF8(sizeBytesMax: 1 << 20)
       }
-      try source.checkWindows1252(hasEncodingOption: true)
-      encoding = .windows1252
-      inferredSettings = []
+      throw error
     }
   }
 
@@ -144,7 +158,7 @@ public final class TableFile {
     }
     plan = .workbook(workbook, sheet)
     layout = Layout(sample, options)
-    _ = try survey(findsKey)
+    try survey(findsKey)
   }
 
   private static func sample(of sheet: Workbook.Sheet, _ workbook: Workbook) throws(EngineError)
@@ -163,31 +177,33 @@ public final class TableFile {
     sample.count { $0.valueCount > 1 } > 1
   }
 
-  func decoded(_ encoding: TextEncoding) throws(EngineError) -> any InputSource {
-    DecodedInput(try source.open(), as: encoding)
+  /// UTF-8 passes through, and the survey checks it row by row, which is faster.
+  private func decoded() throws(EngineError) -> any InputSource {
+    DecodedInput(try source.open(), as: options.encoding)
   }
 
-  private func elements(_ encoding: TextEncoding) throws(EngineError) -> JSONElements {
-    JSONElements(try decoded(encoding), RowLimit(budget: source.budget))
+  private func elements() throws(EngineError) -> JSONElements {
+    JSONElements(try decoded(), RowLimit(budget: source.budget))
   }
 
   /// Opens a new stream at the first data row.
   func stream() throws(EngineError) -> RowStream {
     let reader: RowStream.Reader =
       switch plan {
-      case .delimited(let dialect, let encoding):
-        .delimited(DelimitedReader(try decoded(encoding), dialect, RowLimit(budget: source.budget)))
-      case .json(let names, let member, let encoding):
-        .json(JSONReader(try elements(encoding), names: names, rowsMember: member))
-      case .documents(let member, let encoding):
+      case .delimited(let dialect):
+        .delimited(DelimitedReader(try decoded(), dialect, RowLimit(budget: source.budget)))
+      case .json(let names, let member):
+        .json(JSONReader(try elements(), names: names, rowsMember: member))
+      case .documents(let member):
         .documents(
-          JSONDocumentReader(
-            try elements(encoding), rowsMember: member, isChecked: shape.holdsDocuments))
-      case .messages(let member, let key, let encoding):
+          JSONDocumentReader(try elements(), rowsMember: member, isChecked: shape.holdsDocuments))
+      case .messages(let member, let key):
         .messages(
           JSONMessageReader(
-            try elements(encoding), rowsMember: member, key: key, isChecked: !positions.isEmpty))
+            try elements(), rowsMember: member, key: key, isChecked: !positions.isEmpty))
       case .workbook(let workbook, let sheet): .sheet(try SheetReader(workbook, sheet))
+      case .database(let database, let table):
+        .table(try SQLiteReader(database, table: table, encoding: options.encoding))
       }
     return RowStream(reader, layout, options, source.budget)
   }
@@ -198,7 +214,14 @@ public final class TableFile {
   /// - Parameter types: the type of each column; those of ``shape`` unless the target table
   ///   differs.
   public func rows(as types: [ValueType]) throws(EngineError) -> TableRows {
-    TableRows(self, try stream(), types.enumerated().map { converter(of: $0, to: $1) })
+    dropTextNotes { types[$0] != .text }
+    return TableRows(self, try stream(), types.enumerated().map { converter(of: $0, to: $1) })
+  }
+
+  /// Takes back what the report says of columns that are not stored as text after all.
+  public func dropTextNotes(where isTyped: (_ column: Int) -> Bool) {
+    let untrue = textNotes.filter { isTyped($0.column) }.map(\.text)
+    inferredSettings.removeAll { untrue.contains($0.text) }
   }
 
   func converter(of index: Int, to type: ValueType) -> ColumnConverter {
@@ -206,6 +229,7 @@ public final class TableFile {
     guard reading.type != type else { return reading }
     reading = ColumnConverter(looseCandidates[index], preference)
     reading.type = type
+    reading.firstYear = preference.firstYear
     if reading.order == .yearFirst {
       reading.order = preference.startsWithDay ? .dayFirst : .monthFirst
     }

@@ -6,14 +6,21 @@ public final class TableRows: RowSource {
   private static let batchSizeBytes = 256 << 10
   private static let batchRowCount = 1024
 
-  private enum Change: Hashable { case placeholder([UInt8]), rounded, truncated, unpadded }
+  private enum Change: Hashable {
+    case placeholder([UInt8]), rounded, truncated, unpadded, clockTime
+  }
 
   public let columns: [Column]
   public private(set) var tag: String?
   /// The range of file lines that the last batch came from.
-  public private(set) var lines = 0...0
+  private var lines = 0...0
   /// The values that were changed so far: one example for each kind of change.
-  public private(set) var inferredSettings: [InferredSetting] = []
+  public var inferredSettings: [InferredSetting] {
+    changeSettings + latestYears.sorted { $0.key < $1.key }.map(\.value.setting)
+  }
+  private var changeSettings: [InferredSetting] = []
+  /// By column: the two-digit year with the latest reading, which is the likeliest to be wrong.
+  private var latestYears: [Int: (year: ArraySlice<UInt8>, setting: InferredSetting)] = [:]
   private var changes: Set<Change> = []
   private let file: TableFile
   private let readings: [ColumnConverter]
@@ -27,6 +34,12 @@ public final class TableRows: RowSource {
     columns = zip(file.shape.columns, readings).map {
       Column($0.name, type: $1.type.rawValue, kind: .text)
     }
+  }
+
+  /// Where the last batch came from, such as `lines 2 to 900`.
+  public var origin: String {
+    let unit = if case .database = file.plan { "rows" } else { "lines" }
+    return "\(unit) \(lines.lowerBound) to \(lines.upperBound)"
   }
 
   public var isStreaming: Bool { true }
@@ -69,6 +82,9 @@ public final class TableRows: RowSource {
     let (position, reading) = (file.positions[index], readings[index])
     let form = record.form(position)
     let isEmpty = form == .missing || record[position].isEmpty && !keepsEmptyText(reading.type)
+    if isEmpty, form == .text, case .database = file.plan {
+      note(.placeholder([]), "is read as NULL", index, of: record)
+    }
     guard !isEmpty, !isPlaceholder(index, of: record) else { return batch.append(nil as [UInt8]?) }
     converted.removeAll(keepingCapacity: true)
     var cell = record[position]
@@ -79,6 +95,7 @@ public final class TableRows: RowSource {
     }
     guard reading.convert(cell, form, into: &converted) else { throw mismatch(index, of: record) }
     noteLoss(index, of: record)
+    if form != .value { noteReading(index, of: record) }
     batch.append(converted)
   }
 
@@ -105,12 +122,31 @@ public final class TableRows: RowSource {
     }
   }
 
+  /// Shows how a date or time was read, if its text leaves that open.
+  private func noteReading(_ index: Int, of record: Record) {
+    let (position, type) = (file.positions[index], readings[index].type)
+    func reading(_ count: Int) -> String {
+      String(decoding: converted.prefix(count), as: UTF8.self)
+    }
+    if type == .time, record[position].count <= 5 {
+      note(.clockTime, "is read as the time \(reading(8))", index, of: record)
+    }
+    guard type == .date || type == .timestamp || type == .instant,
+      latestYears[index]?.year.lexicographicallyPrecedes(converted.prefix(4)) ?? true,
+      record[position].withUnsafeBufferPointer(DateText.twoDigitYear) != nil
+    else { return }
+    let text = "`\(record.text(position))` in \(columns[index].name) is read as \(reading(10))"
+    let other = reading(2) == "19" ? "years=2000" : "years=1900"
+    latestYears[index] = (converted.prefix(4), InferredSetting(text, otherwise: other))
+  }
+
   private func note(_ change: Change, _ effect: String, _ index: Int, of record: Record) {
     guard changes.insert(change).inserted else { return }
     let (text, column) = (record.text(file.positions[index]).prefix(40), columns[index].name)
-    inferredSettings.append(
+    changeSettings.append(
       InferredSetting(
-        "`\(text)` in \(column) \(effect)", otherwise: ImportOptions.option(column, as: .text)))
+        "\(text.isEmpty ? "an empty string" : "`\(text)`") in \(column) \(effect)",
+        otherwise: ImportOptions.option(column, as: .text)))
   }
 
   private func mismatch(_ index: Int, of record: Record) -> EngineError {

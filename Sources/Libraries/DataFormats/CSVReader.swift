@@ -10,7 +10,7 @@ public struct CSVReader {
 
   public init(_ bytes: [UInt8], _ dialect: CSVDialect) {
     (self.bytes, self.dialect) = (bytes, dialect)
-    if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { offset = 3 }
+    offset = TextEncoding.byteOrderMark(in: bytes[...])?.sizeBytes ?? 0
   }
 
   /// The next row as column names; empty at the end.

@@ -45,6 +45,8 @@ struct Arguments: Equatable {
   var directory: String?
   /// Set if `directory` is an existing folder whose name could also have meant a family.
   var folderNamedLikeFamily: String?
+  /// A dump or a database file, which is imported before the inputs or the prompt.
+  var importedPath: String?
   var inputs: [Input] = []
   var family: String?
   var format: String?
@@ -151,6 +153,12 @@ struct Arguments: Equatable {
         positionals.append(word)
       }
     }
+    if command == .shell, let first = positionals.first, let last = positionals.last,
+      first == "serve" || !Usage.commands.contains(first), Self.isDatabaseFile(last),
+      kind(last) == .file
+    {
+      importedPath = positionals.removeLast()
+    }
     try parsePositionals(positionals, kind)
     try checkServerOptions(given)
     if keyPath != nil, certificatePath == nil {
@@ -242,6 +250,19 @@ struct Arguments: Equatable {
     }
   }
 
+  private static func isDatabaseFile(_ path: String) -> Bool {
+    let name = Codec.uncompressedName(path).lowercased()
+    return [".sql", ".dump", ".db", ".sqlite", ".sqlite3"].contains(where: name.hasSuffix)
+  }
+
+  /// The command that loads ``importedPath``.
+  var importCommand: String? {
+    importedPath.map { path in
+      let isPlain = !path.contains { $0.isWhitespace || "'\"\\:".contains($0) }
+      return "\\import " + (isPlain ? path : QuotedText.quoted(path, with: UInt8(ascii: "'")))
+    }
+  }
+
   /// `loupe help WORDS` shows a command's page, or else runs `\help`.
   private mutating func parseHelp(_ words: [String]) {
     let topic: String = words.flatMap { $0.split { $0.isWhitespace || $0 == "'" } }.joined(
@@ -275,7 +296,8 @@ struct Arguments: Equatable {
     let isScript =
       families.index(forScript: Codec.uncompressedName(word)) != nil || word.hasSuffix(".lesson.md")
     guard isScript || kind == .file else { return false }
-    let runHint = "To run it as a script: loupe run \(word)"
+    let runHint =
+      isScript ? "To run it as a script: loupe run \(word)" : "To load its data: \\import \(word)"
     throw kind == .file
       ? UsageError(message: "'\(word)' is a file, not a folder for data", hint: runHint)
       : UsageError(

@@ -7,7 +7,6 @@ import Shell
 
 /// `loupe histories FILE…`: a line of verdicts for each history, in order.
 struct HistoriesCommand {
-  private static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
   private let output: DescriptorOutput
   private let errors: DescriptorOutput
@@ -26,13 +25,14 @@ struct HistoriesCommand {
     let budget = StatementBudget(interrupt: Signals.interrupt)
     var status = ExitStatus.ok
     for path in paths {
-      var bytes: [UInt8]
-      do throws(EngineError) { bytes = try files.contents(of: path, budget) } catch {
+      let text: String
+      do throws(EngineError) {
+        text = try String(fileContents: try files.contents(of: path, budget), path: path)
+      } catch {
         errors.write("loupe: \(error.message)\n")
         return .cannotOpen
       }
-      if bytes.starts(with: Self.byteOrderMark) { bytes.removeFirst(Self.byteOrderMark.count) }
-      status.record(check(bytes, at: path))
+      status.record(check(Array(text.utf8), at: path))
     }
     return status
   }

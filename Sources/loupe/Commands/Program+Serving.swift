@@ -38,7 +38,7 @@ extension Program {
   /// Runs the inputs of `-c` and `-f`, and ends the process if one fails. No request of a client is
   /// read before this returns.
   func prepareToServe(_ gateway: Gateway, _ console: Console, _ options: Arguments) {
-    if !options.inputs.isEmpty {
+    if !options.inputs.isEmpty || options.importedPath != nil {
       let status = play(options, console)
       guard status == .ok else {
         gateway.close()

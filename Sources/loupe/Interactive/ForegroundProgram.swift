@@ -62,7 +62,7 @@ struct ForegroundProgram {
         hint: "$EDITOR selects the editor.")
     }
     guard modificationTime(of: path) != before else { return nil }
-    var text = try files.open(path).readAll()
+    var text = Array(try files.text(of: path).utf8)
     while let last = text.last, ASCII.isSpace(last) { text.removeLast() }
     return String(decoding: text, as: UTF8.self)
   }

@@ -101,6 +101,10 @@ final class Interactive {
     console.hooks.repaintServerPanes = { terminal?.repaintServerPanes() }
     gateway?.didServeBetweenSlices = { terminal?.repaintRequestsIfDue() }
     console.workbench.engines.scheduler?.mayWait = false
+    if gateway == nil, let command = options.importCommand {
+      if terminal?.isOpen != true { console.printer.output.write(console.prompt + command + "\n") }
+      terminal.run(command) { run(command) }
+    }
     readEntries {
       console.flushBeforeWaiting()
       gateway?.serve()

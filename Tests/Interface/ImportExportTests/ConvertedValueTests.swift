@@ -5,7 +5,7 @@ struct ConvertedValueTests {
   private let harness = ImportHarness()
 
   @Test(arguments: [
-    ("2024-1-1", "2024-01-01"), ("12e3", "12000"), ("2024-01-01", "2024-01-01 00:00"),
+    ("2024-1-1", "2024-01-01"), ("12e+3", "12000"), ("2024-01-01", "2024-01-01 00:00"),
     ("2024-01-01T00:30+01:00", "2023-12-31T23:30Z"),
   ])
   func `a column whose values repeat is not a key`(first: String, second: String) {

@@ -1,3 +1,4 @@
+import CSQLite
 import DocumentFamily
 import EngineAPI
 import EngineHost
@@ -14,9 +15,9 @@ import Workbench
 
 /// A console over the real engines, with in-memory files.
 ///
-/// It accepts three commands in addition to statements. `file NAME TEXT` creates a file, decoding
+/// It accepts four commands in addition to statements. `file NAME TEXT` creates a file, decoding
 /// the escapes `\n`, `\r`, `\t` and `\xE4`. `utf16 NAME TEXT` creates one in UTF-16 without a byte
-/// order mark. `show NAME` prints a file.
+/// order mark. `sqlite NAME STATEMENTS` creates a database. `show NAME` prints a file.
 final class ImportHarness {
   let output = TextBuffer()
   let errors = TextBuffer()
@@ -52,12 +53,26 @@ final class ImportHarness {
         [UInt8(truncatingIfNeeded: $0), UInt8(truncatingIfNeeded: $0 >> 8)]
       }
       return ""
+    case "sqlite" where words.count == 3:
+      files.contents[String(words[1])] = Self.database(String(words[2]))
+      return ""
     case "show": return String(decoding: files.contents[String(words[1])] ?? [], as: UTF8.self)
     default:
       _ = console.runText(command)
       interrupt.clear()
       return String((output.take() + errors.take()).dropLast())
     }
+  }
+
+  private static func database(_ statements: String) -> [UInt8] {
+    var (handle, size): (OpaquePointer?, Int64) = (nil, 0)
+    sqlite3_open(":memory:", &handle)
+    defer { sqlite3_close(handle) }
+    let status = sqlite3_exec(handle, statements, nil, nil, nil)
+    precondition(status == SQLITE_OK, String(cString: sqlite3_errmsg(handle)))
+    let bytes = sqlite3_serialize(handle, "main", &size, 0)
+    defer { sqlite3_free(bytes) }
+    return Array(UnsafeBufferPointer(start: bytes, count: Int(size)))
   }
 
   static func bytes(_ text: some StringProtocol) -> [UInt8] {

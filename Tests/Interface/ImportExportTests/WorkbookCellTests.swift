@@ -46,7 +46,7 @@ struct WorkbookCellTests {
     writer.end()
     let archive = try ZipArchive(output.bytes, StatementBudget(interrupt: InterruptFlag()))
     let styles = try #require(archive.entries.first { $0.name == "xl/styles.xml" })
-    let xml = XMLReader(try archive.open(styles))
+    let xml = XMLReader(try archive.open(styles)) { reason, _ in .file(reason) }
     var counts = (fills: 0, patterns: 0)
     while let event = try xml.next() {
       if event == .open, xml.isNamed("fill") { counts.fills += 1 }

@@ -69,6 +69,24 @@ import Testing
       ])
   }
 
+  @Test func `elements of extensions do not count, and a text is read once`() throws {
+    let changes = [
+      ("<workbookPr/>", "<workbookPr date1904='1'/>"),
+      ("</sheets>", "</sheets><extLst><ext><x14:workbookPr/></ext></extLst>"),
+      ("<c r=\"A5\" t=\"s\"><v>1</v>", "<c r='A5' t='inlineStr'><v>1.0</v><is><t>1.</t></is>"),
+      (
+        "</row></sheetData>",
+        "</row></sheetData><controls><from><xdr:row>5</xdr:row></from></controls>"
+      ),
+    ]
+    let parts = Self.parts.map { name, text in
+      (name, changes.reduce(text) { $0.replacing($1.0, with: $1.1) })
+    }
+    let file = try ReaderFuzzTests.table(zip(parts), "a.xlsx")
+    #expect(try ReaderFuzzTests.cells(file)[0][..<3] == ["1.", "00123", "2029-01-01"])
+    #expect(!file.inferredSettings.contains { $0.text.contains("empty row") })
+  }
+
   @Test func `parts are found by their relationships`() throws {
     let names = [
       "xl/workbook.xml": "book/main.xml", "xl/styles.xml": "looks.xml",

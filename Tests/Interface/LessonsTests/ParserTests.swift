@@ -1,3 +1,4 @@
+import Shell
 import Testing
 
 @testable import Lessons
@@ -81,7 +82,9 @@ import Testing
   }
 
   @Test func `a byte order mark and CRLF do not change a lesson`() throws {
-    let saved = "\u{FEFF}" + PlayerTests.text.replacing("\n", with: "\r\n")
+    let units = ("\u{FEFF}" + PlayerTests.text.replacing("\n", with: "\r\n")).utf16
+    let bytes = units.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] }
+    let saved = try String(fileContents: bytes, path: "f")
     #expect(try Lesson(parsing: saved, path: "f") == Lesson(parsing: PlayerTests.text, path: "f"))
   }
 

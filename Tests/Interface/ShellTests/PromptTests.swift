@@ -34,7 +34,7 @@ struct PromptTests {
     harness.files.contents["long.toy"] =
       String(repeating: short, count: 400) + "\\echo here\n\\run short.toy\nbad\n"
     let quiet = harness.run("\\run long.toy")
-    check(quiet.hasPrefix("here\nlong.toy: 802 statements in 0.0 s, then stopped"), "\(quiet)")
+    check(quiet.hasPrefix("here\nlong.toy: 802 statements in 0.0 s, 1 error"), "\(quiet)")
     check(quiet.contains("long.toy:803: ERROR ERR: unknown command 'bad'"), "\(quiet)")
     check(harness.run("\\run --echo long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "all is asked for")
     harness.console.printer.presentation.hasPrompt = false

@@ -171,17 +171,16 @@ import Testing
     let units = Array(text.utf16)
     let little = units.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] }
     let big = units.flatMap { [UInt8($0 >> 8), UInt8(truncatingIfNeeded: $0)] }
-    let save = "; save it as UTF-8\n"
+    let wide = text.unicodeScalars.flatMap { scalar in
+      [0, 8, 16, 24].map { UInt8(truncatingIfNeeded: scalar.value >> $0) }
+    }
     return [
       ("UTF-8", Array(text.utf8), ""), ("with a mark", [0xEF, 0xBB, 0xBF] + text.utf8, ""),
       ("UTF-16LE", [0xFF, 0xFE] + little, ""), ("UTF-16BE", [0xFE, 0xFF] + big, ""),
       ("a mark alone", [0xEF, 0xBB, 0xBF], ""), ("nothing", [], ""),
-      (
-        "UTF-16 without a mark", little,
-        "in UTF-16 without a byte order mark, or is binary data" + save
-      ),
-      ("UTF-32", [0xFF, 0xFE, 0, 0, 0x73, 0, 0, 0], "in UTF-32" + save),
-      ("half a pair", [0xFF, 0xFE, 0x3D, 0xD8, 0x41, 0], "invalid UTF-16" + save),
+      ("UTF-16 without a mark", little, "line 1 has a zero byte"),
+      ("UTF-32", [0xFF, 0xFE, 0, 0] + wide, ""),
+      ("half a pair", [0xFF, 0xFE, 0x3D, 0xD8, 0x41, 0], "line 1 is not valid utf-16le"),
     ]
   }()
 
@@ -210,7 +209,7 @@ import Testing
   /// expected output and errors.
   static let oddTexts: [(text: [UInt8], output: String, errors: String)] = [
     (Array("set a 1\rget a\r".utf8), "1", ""),
-    (Array("set a K".utf8) + [0xE4] + "se\nget a\n".utf8, "K", "s:1: this line is not valid UTF-8"),
+    (Array("set a K".utf8) + [0xE4] + "se\nget a\n".utf8, "", "not valid utf-8: set a K\\xe4"),
     (
       Array("set\u{A0}a 1\n".utf8), "",
       "The statement contains a no-break space. Replace it with a space."

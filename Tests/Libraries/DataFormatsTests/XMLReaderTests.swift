@@ -4,40 +4,8 @@ import Testing
 @testable import DataFormats
 
 @Suite struct XMLReaderTests {
-  @Test func `a tag is scanned once, however many brackets its attribute values contain`() throws {
-    for count in [1000, 2000] {
-      let brackets = String(repeating: ">", count: count)
-      let reader = XMLReader(MemoryInput("<c a='\(brackets)' b=\"'>\"/>"))
-      #expect(try reader.next() == .open)
-      #expect(reader.attributeText("a") == brackets && reader.attributeText("b") == "'>")
-      #expect(reader.scannedCount < count + 20)
-    }
-  }
-
-  @Test(arguments: [
-    ("a &amp; b &#x41;&#66; &lt;", "a & b AB <"), ("&&; &nothing; &", "&&; &nothing; &"),
-    ("<!-- > ' -->x<!---->y", "xy"), ("<![CDATA[a > <b> &amp; ']]>c", "a > <b> &amp; 'c"),
-    (String(repeating: "&", count: 300_000), String(repeating: "&", count: 300_000)),
-  ])
-  func `text is decoded according to the XML rules`(xml: String, text: String) throws {
-    let reader = XMLReader(MemoryInput(xml))
-    var read: [UInt8] = []
-    while let event = try reader.next() { if event == .text { read += reader.text } }
-    #expect(String(decoding: read, as: UTF8.self) == text)
-  }
-
-  @Test(arguments: [
-    ("<p:a p:b = 'x&lt;' c=\"\"><d/>t</p:a >", "(a b=x< c=(d)t)"),
-    ("<?x it's > ?><!DOCTYPE a [<!-- it's --><!ENTITY e '>'>]><a/>", "(a)"),
-    ("<a>\n<b></a>", "2: </a> has no matching start tag"), ("<a>", "1: <a> is not closed"),
-    ("<p:a></q:a>", "1: </q:a> has no matching start tag"), ("<a", "1: a tag is not closed"),
-    ("<!-->", "1: a tag is not closed"), ("<>", "1: a tag has no valid name"),
-    ("</>", "1: a tag has no valid name"), ("<a<b/>", "1: a tag has no valid name"),
-    ("<a b/>", "1: an attribute has no quoted value"),
-    ("<a b=1></a>", "1: an attribute has no quoted value"),
-  ])
-  func `a checked text must be well-formed`(xml: String, expected: String) {
-    let reader = XMLReader(checking: Array(xml.utf8)) { EngineError("", .syntax, "\($1): \($0)") }
+  private func events(of xml: String) -> String {
+    let reader = XMLReader(text: Array(xml.utf8)) { EngineError("", .syntax, "\($1): \($0)") }
     var result = ""
     do throws(EngineError) {
       while let event = try reader.next() {
@@ -48,6 +16,35 @@ import Testing
         }
       }
     } catch { result = error.message }
-    #expect(result == expected)
+    return result
+  }
+
+  @Test(arguments: [
+    ("<p:a p:b = 'x&lt;' c=\"\"><d/>t</p:a >", "(a b=x< c=(d)t)"),
+    ("<a>&amp;&#x41;<!-- > ' --><![CDATA[<b> &amp;]]></a>", "(a&A<b> &amp;)"),
+    ("<?x it's > ?><!DOCTYPE a [<!ENTITY e '>'>]><a>&e;</a>", "(a>)"),
+    ("<!DOCTYPE a [<!ENTITY e SYSTEM 'secret.txt'>]><a>&e;</a>", "(a)"),
+    ("<?xml version='1.0' encoding='ISO-8859-1'?><a>é</a>", "(aé)"),
+    ("<a>\n<b></a>", "2: mismatched tag"), ("<a>", "1: no element found"),
+    ("<a>&nothing;</a>", "1: undefined entity"),
+    ("<a b=1></a>", "1: not well-formed (invalid token)"),
+  ])
+  func `a text must be well-formed, and its references are replaced`(xml: String, read: String) {
+    #expect(events(of: xml) == read)
+  }
+
+  @Test func `a tag and a text can span chunks`() {
+    let long = String(repeating: ">é", count: 100_000)
+    #expect(events(of: "<a b='\(long)'>\(long)</a>") == "(a b=\(long)\(long))")
+  }
+
+  @Test func `a small text cannot exhaust the stack or the memory`() {
+    let chain = (1...300).map { "<!ENTITY e\($0) '&e\($0 - 1);'>" }.joined()
+    #expect(events(of: "<!DOCTYPE a [\(chain)]><a/>") == "1: it declares more than 256 entities")
+    let wide = "<!ENTITY e '\(String(repeating: "x", count: 400_000))'>"
+    let uses = String(repeating: "&e;", count: 80)
+    #expect(events(of: "<!DOCTYPE a [\(wide)]><a>\(uses)</a>") == "1: its entities expand too much")
+    let deep = String(repeating: "<a>", count: 10_001)
+    #expect(events(of: deep) == "1: its elements are nested too deeply")
   }
 }

@@ -8,8 +8,9 @@ public struct EngineError: Error, Equatable, Sendable {
   }
 
   /// The cause of an error that Loupe acts on, where the code is too coarse to tell.
-  public enum Reason: Sendable {
+  public enum Reason: Equatable, Sendable {
     case unknownTable, unknownProcedure, unknownConstraint
+    case unknownRole(name: String)
     case unexpectedToken, lockTimeout, statementTimeout, tooManyClients, clientKilled
     case batchTooLarge, needsImplicitTransaction
     /// A binary value is longer than its type.

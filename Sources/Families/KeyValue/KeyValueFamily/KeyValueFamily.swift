@@ -43,6 +43,7 @@ private let shellSupport: ShellSupport = {
     return .listener(poll: nil, stop: name.dropLast("SUBSCRIBE".count) + "UNSUBSCRIBE")
   }
   shell.hasWordStatements = true
+  shell.acceptsAnyBytes = true
   shell.variableSites = { text, _ in
     WordSyntax(
       .escaped, enclosures: [.init("'", "'", escaping: "'"), .doubleQuotes], rules: [.endsWithLine]

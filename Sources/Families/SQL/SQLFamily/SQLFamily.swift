@@ -1,4 +1,5 @@
 import ChangeCapture
+import DataFormats
 import EngineAPI
 import EngineHost
 import Experiments
@@ -26,6 +27,7 @@ public var sqlFamily: Family {
     .adding { ShardingSupport { SQLRouter(by: $0) } }
     .adding { RangeSupport.postgres }
     .adding { SQLSample() as any SampleWriter }
+    .adding { PostgreSQLDatabases() as any DatabaseDialect }
     .adding { activitySupport }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
     .adding { crashSupport }
@@ -71,7 +73,7 @@ private let shellSupport: ShellSupport = {
   ]
   shell.hasFullGrammar = true
   shell.ownsSharedKeywords = true
-  shell.checksEncoding = true
+  shell.acceptsAnyBytes = true
   shell.connectsToDatabases = true
   for level in ["read uncommitted", "read committed", "repeatable read", "serializable"] {
     shell.namedSettings[level] = "SET default_transaction_isolation = '\(level)'"

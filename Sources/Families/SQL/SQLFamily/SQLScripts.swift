@@ -89,7 +89,7 @@ struct SQLScripts: PsqlDialect {
     return count
   }
 
-  private static func tokens(in text: [UInt8]) -> [Range<Int>] {
+  static func tokens(in text: [UInt8]) -> [Range<Int>] {
     SQLHighlighter.tokens(in: VariableSite.lexable(text)).filter { $0.kind != .comment }
       .map(\.range)
   }

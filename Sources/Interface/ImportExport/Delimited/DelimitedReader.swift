@@ -11,6 +11,7 @@ final class DelimitedReader {
   static let cellSizeBytesMax = 64 << 20
   private static let chunkSizeBytes = 64 << 10
   private static let quote = UInt8(ascii: "\"")
+  private static let strayQuoteHint = "If quotes are ordinary characters here, add `quotes=no`."
 
   private let source: any InputSource
   private let dialect: Dialect
@@ -25,13 +26,19 @@ final class DelimitedReader {
   /// The number of nonempty cells without quotes.
   private(set) var unquotedCount = 0
   private(set) var quotedCount = 0
+  /// The first cell that starts with a quote, but has text after the closing one.
+  private(set) var firstStrayQuote: (line: Int, text: String)?
+  /// The rows with a line break inside quotes, which two stray quotes would cause too.
+  private(set) var longRowCount = 0
+  private(set) var longestRow = 0...0
 
   /// - Parameter limit: nil for a sample, whose size is bounded.
   init(_ source: any InputSource, _ dialect: Dialect, _ limit: RowLimit?) {
     (self.source, self.limit) = (source, limit)
     self.dialect = dialect
     csv = CSVDialect(
-      delimiter: dialect.separator ?? 10, quote: dialect.hasBackslashes ? nil : Self.quote)
+      delimiter: dialect.separator ?? 10,
+      quote: dialect.hasQuotes && !dialect.hasBackslashes ? Self.quote : nil)
     buffer = [UInt8](repeating: 0, count: Self.chunkSizeBytes)
   }
 
@@ -60,6 +67,8 @@ final class DelimitedReader {
         continue
       }
       for (index, cell) in scan.changedCells { record.replace(index, with: cell) }
+      if scan.innerLineCount > 0 { longRowCount += 1 }
+      if scan.innerLineCount >= longestRow.count { longestRow = line...line + scan.innerLineCount }
       (position, line) = (position + scan.sizeBytes, line + scan.innerLineCount)
       unquotedCount += scan.unquotedCount
       quotedCount += scan.quotedCount
@@ -88,7 +97,9 @@ final class DelimitedReader {
       while offset < text.count, text[offset] == 0x20 { offset += 1 }
       let field = csv.field(in: text, from: offset, scratch: &scratch)
       guard try isComplete(field, in: text, line: line + scan.innerLineCount) else { return nil }
-      if field.isQuoted {
+      if field.isCopied, try hasStrayQuote(text, offset..<field.end, line + scan.innerLineCount) {
+        addUnquoted(text, offset..<field.end, &record, &scan)
+      } else if field.isQuoted {
         let trims = text[field.end - 1] != Self.quote
         if field.isCopied {
           scratch.withUnsafeBufferPointer { addQuoted($0, field, trims: trims, &record, &scan) }
@@ -123,9 +134,33 @@ final class DelimitedReader {
     if field.isUnterminated, isAtEnd {
       throw .file(
         line: line, "a quote is opened and never closed",
-        hint: "To start a cell with a literal quote, write three quotes: \"\"\".")
+        hint: Self.strayQuoteHint)
     }
     return isAtEnd
+  }
+
+  /// Whether a field that starts with a quote goes on after the closing one, as `"Heroes" live`
+  /// does. Its quotes are then part of the text.
+  /// - Throws: if it spans lines, which are probably rows of their own.
+  private func hasStrayQuote(_ text: UnsafeBufferPointer<UInt8>, _ whole: Range<Int>, _ line: Int)
+    throws(EngineError) -> Bool
+  {
+    let field = text[Self.trimmed(whole, in: text)]
+    guard field.first == Self.quote else { return false }
+    var offset = field.startIndex + 1
+    while offset + 1 < field.endIndex, text[offset] != Self.quote || text[offset + 1] == Self.quote
+    {
+      offset += text[offset] == Self.quote ? 2 : 1
+    }
+    guard offset + 1 < field.endIndex else { return false }
+    // A sample may be read with the wrong separator, so it has no errors.
+    if limit != nil, field.contains(10) || field.contains(13) {
+      throw .file(
+        line: line, "a quote opens a cell that runs into later lines, and does not end at a quote",
+        hint: Self.strayQuoteHint)
+    }
+    firstStrayQuote = firstStrayQuote ?? (line, Excerpt.line(of: ArraySlice(field), lengthMax: 30))
+    return true
   }
 
   @inline(__always)

@@ -12,6 +12,8 @@ struct Dialect: Equatable {
   /// Whether the file uses the escapes `\t`, `\n` and `\\` instead of quotes, as PostgreSQL and
   /// MySQL do.
   var hasBackslashes = false
+  /// Whether quotes enclose cells. Otherwise they are ordinary characters.
+  var hasQuotes = true
   var lineEnd = LineEnd.lineFeed
 
   /// The separators to try, in order of preference. The comma is last, because numbers also contain

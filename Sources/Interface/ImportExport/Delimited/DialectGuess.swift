@@ -45,6 +45,7 @@ struct DialectGuess {
     _ sample: [UInt8], _ isTruncated: Bool, _ options: ImportOptions
   ) {
     dialect = Dialect()
+    dialect.hasQuotes = options.hasQuotes
     dialect.lineEnd = Self.lineEnd(of: sample)
     dialect.separator = readSeparatorLine(sample)
     switch options.separator {

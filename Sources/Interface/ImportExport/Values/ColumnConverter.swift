@@ -6,6 +6,7 @@ struct ColumnConverter: Equatable {
   var type: ValueType
   var hasComma = false
   var order = DateOrder.yearFirst
+  var firstYear = DateText.usualFirstYear
 
   /// The conventions to assume for ambiguous cells.
   struct Preference: Equatable {
@@ -15,6 +16,7 @@ struct ColumnConverter: Equatable {
     /// numbers.
     var isExplicit = false
     var startsWithDay = true
+    var firstYear = DateText.usualFirstYear
     /// Whether the separator is a semicolon, which suggests that `1,234` has a decimal comma.
     var hasSemicolons = false
   }
@@ -44,6 +46,7 @@ struct ColumnConverter: Equatable {
       self.init(.boolean)
     } else {
       self.init(temporalIn: candidates, preference)
+      firstYear = preference.firstYear
     }
   }
 
@@ -168,7 +171,9 @@ struct ColumnConverter: Equatable {
     let start = output.count
     for order in [order, .yearFirst] {
       output.removeSubrange(start...)
-      guard let kind = DateText.kind(cell, order, into: &output) else { continue }
+      guard let kind = DateText.kind(cell, order, firstYear: firstYear, into: &output) else {
+        continue
+      }
       return wanted.contains(kind)
     }
     return false

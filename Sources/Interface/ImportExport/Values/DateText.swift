@@ -8,17 +8,22 @@ import EngineAPI
 enum DateText {
   enum Kind { case date, time, timestamp, instant }
 
+  /// **Source:** POSIX, `strptime`, `%y`: the years 69 to 99 are in the 20th century.
+  static let usualFirstYear = 1969
+
   /// Parses a date or time and appends it in ISO 8601 format, with a space between date and time.
   /// - Returns: nil if the text is not a date or time; the appended bytes are then invalid.
-  static func kind(_ text: ArraySlice<UInt8>, _ order: DateOrder, into output: inout [UInt8])
-    -> Kind?
-  {
+  /// - Parameter firstYear: the earliest year that two digits can mean.
+  static func kind(
+    _ text: ArraySlice<UInt8>, _ order: DateOrder, firstYear: Int = usualFirstYear,
+    into output: inout [UInt8]
+  ) -> Kind? {
     var scanner = DateScanner(text)
     if scanner.peek(1) == UInt8(ascii: ":") || scanner.peek(2) == UInt8(ascii: ":") {
       guard scanner.readTime(into: &output), scanner.isAtEnd else { return nil }
       return .time
     }
-    guard let date = scanner.readDate(order) else { return nil }
+    guard let date = scanner.readDate(order, firstYear) else { return nil }
     ASCII.append(date.year, digits: 4, to: &output)
     output.append(UInt8(ascii: "-"))
     ASCII.append(date.month, digits: 2, to: &output)
@@ -30,6 +35,19 @@ enum DateText {
     guard scanner.readTime(into: &output) else { return nil }
     if scanner.isAtEnd { return .timestamp }
     return scanner.readOffset(into: &output) && scanner.isAtEnd ? .instant : nil
+  }
+
+  /// The year of a valid date, if it comes last and has two digits.
+  static func twoDigitYear(in date: UnsafeBufferPointer<UInt8>) -> Int? {
+    var rest = date[...]
+    for field in 0..<3 {
+      let isNumber = rest.first.map(ASCII.isDigit) ?? false
+      let text = rest.prefix(while: isNumber ? ASCII.isDigit : ASCII.isLetter)
+      if field == 0, text.count > 2 { return nil }
+      if field == 2, isNumber, text.count == 2 { return text.reduce(0) { $0 * 10 + Int($1 & 15) } }
+      rest = rest.dropFirst(text.count).drop { !ASCII.isWord($0) }
+    }
+    return nil
   }
 
   /// Whether the text starts with the first three letters of an English month name.
@@ -65,7 +83,7 @@ extension DateScanner {
 
   // MARK: - Dates
 
-  fileprivate mutating func readDate(_ order: DateOrder) -> CivilDate? {
+  fileprivate mutating func readDate(_ order: DateOrder, _ firstYear: Int) -> CivilDate? {
     if let month = readMonth() {
       skipBlank()
       guard let day = readNumber(2) else { return nil }
@@ -87,17 +105,17 @@ extension DateScanner {
       guard first.count <= 2, peek() == mark || peek() == 0x20 else { return nil }
       advance()
       guard let year = readNumber(4), year.count == 4 || year.count == 2 else { return nil }
-      return valid(CivilDate(year: fullYear(year), month: month, day: first.value))
+      return valid(CivilDate(year: fullYear(year, firstYear), month: month, day: first.value))
     }
     guard !isBlank, let second = readNumber(2), peek() == mark else { return nil }
     advance()
     guard let third = readNumber(4) else { return nil }
-    return numeric(first, second, third, mark, order)
+    return numeric(first, second, third, mark, order, firstYear)
   }
 
   private func numeric(
     _ first: (value: Int, count: Int), _ second: (value: Int, count: Int),
-    _ third: (value: Int, count: Int), _ mark: UInt8, _ order: DateOrder
+    _ third: (value: Int, count: Int), _ mark: UInt8, _ order: DateOrder, _ firstYear: Int
   ) -> CivilDate? {
     if first.count == 4 {
       guard order == .yearFirst, third.count <= 2 else { return nil }
@@ -110,17 +128,17 @@ extension DateScanner {
     let isPadded = first.count == 2 && second.count == 2
     if third.count == 2, mark != UInt8(ascii: "/"), !isPadded { return nil }
     if order == .dayFirst {
-      return valid(CivilDate(year: fullYear(third), month: second.value, day: first.value))
+      return valid(
+        CivilDate(year: fullYear(third, firstYear), month: second.value, day: first.value))
     }
     guard mark != UInt8(ascii: ".") else { return nil }
-    return valid(CivilDate(year: fullYear(third), month: first.value, day: second.value))
+    return valid(CivilDate(year: fullYear(third, firstYear), month: first.value, day: second.value))
   }
 
   private func valid(_ day: CivilDate) -> CivilDate? { day.year > 0 && day.isValid ? day : nil }
 
-  /// **Source:** POSIX, `strptime`, `%y`: the years 69 to 99 are in the 20th century.
-  private func fullYear(_ year: (value: Int, count: Int)) -> Int {
-    year.count == 4 ? year.value : year.value + (year.value < 69 ? 2000 : 1900)
+  private func fullYear(_ year: (value: Int, count: Int), _ firstYear: Int) -> Int {
+    year.count == 4 ? year.value : firstYear + (year.value + 100 - firstYear % 100) % 100
   }
 
   /// Parses an English month name, in full or abbreviated to three letters.

@@ -30,7 +30,9 @@ struct PackageParts {
   /// A reader for a part; nil if the package does not have it.
   func xml(at path: String) throws(EngineError) -> XMLReader? {
     guard let entry = entries[Self.key(of: path)] else { return nil }
-    let xml = XMLReader(DecodedInput(try archive.open(entry)))
+    let xml = XMLReader(try archive.open(entry)) { reason, line in
+      .file("its part \(entry.name) is damaged in line \(line): \(reason)")
+    }
     let limit = RowLimit(budget: archive.budget)
     xml.checkSize = { (sizeBytes) throws(EngineError) in try limit.check(sizeBytes) }
     return xml

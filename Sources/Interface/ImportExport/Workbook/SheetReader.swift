@@ -35,7 +35,8 @@ final class SheetReader {
       return true
     }
     while let event = try xml.next() {
-      guard event == .open, xml.isNamed("row") else { continue }
+      // The anchor of a drawing has a `row` too, but deeper than that of `sheetData`.
+      guard event == .open, xml.depth == 3, xml.isNamed("row") else { continue }
       let row = xml.attributeText("r").flatMap { Int($0) } ?? lastRow + 1
       guard 1...Workbook.rowCountMax ~= row else {
         throw .file("row number \(row) is out of range")
@@ -89,9 +90,11 @@ final class SheetReader {
         if isValue { value += xml.text }
         try xml.checkSize(value.count)
       } else if xml.isNamed("is") {
+        // Some programs also write the text as a value.
+        value.removeAll()
         try SharedStrings.readText(xml, until: "is", into: &value)
       } else {
-        isValue = xml.isNamed("v")
+        isValue = xml.isNamed("v") && value.isEmpty
         if xml.isNamed("f") { hasFormula = true }
       }
     }

@@ -24,20 +24,17 @@ struct Workbook {
   /// The number format of each cell style, by style index.
   private(set) var formats: [NumberFormat] = []
 
-  init(_ archive: ZipArchive) throws(EngineError) {
+  /// - Parameter name: the file's, for errors.
+  init(_ archive: ZipArchive, name: String) throws(EngineError) {
     parts = PackageParts(archive)
     let root = try parts.relationships(of: "")
     let main = root.first { $0.type == "officeDocument" }?.path ?? "xl/workbook.xml"
-    guard !main.hasSuffix(".bin") else {
-      throw .file("it is a binary Excel workbook (.xlsb)", hint: "Save it as .xlsx or .csv.")
-    }
+    if main.hasSuffix(".bin") { throw ForeignFormat.binaryWorkbook.error(for: name) }
     guard let xml = try parts.xml(at: main) else {
-      let isOpenDocument = parts.contains("content.xml")
+      if parts.contains("content.xml") { throw ForeignFormat.openDocument.error(for: name) }
       throw .file(
-        isOpenDocument
-          ? "it is an OpenDocument file" : "it is a ZIP file, but not an Excel workbook",
-        hint: isOpenDocument
-          ? "Save it as .xlsx or .csv." : "Unzip it and import the extracted files.")
+        "it is a ZIP file, but not an Excel workbook",
+        hint: "Unzip it and import the extracted files.")
     }
     let relationships = try parts.relationships(of: main)
     try readSheets(xml, relationships)
@@ -60,7 +57,10 @@ struct Workbook {
     let targets = Dictionary(relationships.map { ($0.id, $0) }) { first, _ in first }
     while let event = try xml.next() {
       guard event == .open else { continue }
-      if xml.isNamed("workbookPr") {
+      // Extensions have elements of the same names, in namespaces of their own.
+      if xml.isNamed("extLst") || xml.isNamed("AlternateContent") {
+        try xml.skipElement()
+      } else if xml.isNamed("workbookPr") {
         startsIn1904 = ["1", "true"].contains(xml.attributeText("date1904") ?? "")
       } else if xml.isNamed("sheet") {
         // The namespace of `r:id` may have any prefix.
@@ -137,15 +137,18 @@ struct SharedStrings {
     throws(EngineError)
   {
     var isText = false
+    var run: [UInt8] = []
     let start = output.count
     while let event = try xml.next() {
       switch event {
       case .open:
         if xml.isNamed("rPh") { try xml.skipElement() } else { isText = xml.isNamed("t") }
       case .text:
-        if isText { output += unescaped(xml.text) }
-        try xml.checkSize(output.count - start)
+        if isText { run += xml.text }
+        try xml.checkSize(output.count - start + run.count)
       case .close:
+        output += unescaped(run)
+        run.removeAll(keepingCapacity: true)
         isText = false
         if xml.isNamed(name) { return }
       }

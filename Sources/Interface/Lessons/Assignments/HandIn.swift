@@ -46,15 +46,15 @@ extension HandIn {
   /// Errors quote nothing from the file, which may be a link to one of the teacher's.
   init(reading path: String, from files: any FileStore, for lesson: Lesson) throws(EngineError) {
     let bytes = try files.open(path).readAll()
+    guard let text = try? String(fileContents: bytes, path: path) else {
+      throw .usage("\(path): the file is not in UTF-8; save it as UTF-8")
+    }
     if lesson.isLab, NodeProgram.isPath(path) {
-      let program = try NodeProgram(path: path, bytes: bytes)
+      let program = NodeProgram(path: path, text: text)
       self.init(assignment: lesson.name, seed: 0, programs: [lesson.exercises.count: program.lines])
       return
     }
-    if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
-      throw .usage("\(path): the file is in UTF-16; save it as UTF-8")
-    }
-    let untrimmed = LessonParser.lines(of: String(decoding: bytes, as: UTF8.self))
+    let untrimmed = LessonParser.lines(of: text)
     let lines = untrimmed.map(\.trimmedRight)
     guard lines.count > 1, lines[0] == "assignment: \(lesson.name)",
       let seed = UInt64(lines[1].trimmingPrefix("seed: "))

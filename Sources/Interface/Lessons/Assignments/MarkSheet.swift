@@ -18,8 +18,7 @@ struct MarkSheet {
   /// Refuses to replace any other kind of file.
   static func checkTarget(_ path: String, in files: any FileStore) throws(EngineError) {
     guard files.hasContent(path) else { return }
-    let text = String(decoding: try files.open(path).readAll(), as: UTF8.self)
-    guard !LessonParser.lines(of: text)[0].hasPrefix("student,") else { return }
+    guard (try? files.text(of: path))?.hasPrefix("student,") != true else { return }
     throw .usage("\(path) exists and is not a file of marks; choose another name")
   }
 

@@ -67,8 +67,7 @@ struct Course {
   }
 
   static func lines(of path: String, from files: any FileStore) throws(EngineError) -> [String] {
-    LessonParser.lines(of: String(decoding: try files.open(path).readAll(), as: UTF8.self)).map(
-      \.trimmedRight)
+    LessonParser.lines(of: try files.text(of: path)).map(\.trimmedRight)
   }
 
   @discardableResult

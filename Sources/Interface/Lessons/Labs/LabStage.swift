@@ -39,7 +39,7 @@ struct LabStage: Equatable, Sendable {
   /// - Parameter files: the lesson's folder.
   func program(_ source: Source, in files: any FileStore) throws(EngineError) -> NodeProgram {
     if let text = source.text { return NodeProgram(path: fileName, text: text) }
-    var text = try NodeProgram(path: source.path, bytes: files.open(source.path).readAll()).text
+    var text = NodeProgram(path: source.path, text: try files.text(of: source.path)).text
     for edit in source.edits {
       let ranges = text.ranges(of: edit.old)
       guard ranges.count == 1 else {
@@ -86,7 +86,7 @@ struct LabStage: Equatable, Sendable {
   func harness(in files: any FileStore) throws(EngineError) -> NodeProgram? {
     guard let path = harnessPath else { return nil }
     if let harnessText { return NodeProgram(path: path, text: harnessText) }
-    return try NodeProgram(path: path, bytes: files.open(path).readAll())
+    return NodeProgram(path: path, text: try files.text(of: path))
   }
 
   func report(

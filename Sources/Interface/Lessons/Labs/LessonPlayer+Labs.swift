@@ -92,7 +92,8 @@ extension LessonPlayer {
     let bytes = try configuration.learnerFiles.open(stage.fileName).readAll()
     judgedBytes = bytes
     hasPassedJudge = false
-    let program = try NodeProgram(path: stage.fileName, bytes: bytes)
+    let text = try String(fileContents: bytes, path: stage.fileName)
+    let program = NodeProgram(path: stage.fileName, text: text)
     page.showAtOnce([painted("Judging \(stage.fileName). Ctrl-C interrupts.", .dim)])
     var report = try stage.report(
       on: program, adding: listsAllEvents ? ["trace=on"] : [], in: sandbox)
@@ -117,7 +118,8 @@ extension LessonPlayer {
 
   private func handInFile(of stage: LabStage) throws(EngineError) {
     let bytes = try configuration.learnerFiles.open(stage.fileName).readAll()
-    let lines = try NodeProgram(path: stage.fileName, bytes: bytes).lines
+    let text = try String(fileContents: bytes, path: stage.fileName)
+    let lines = NodeProgram(path: stage.fileName, text: text).lines
     guard let number = step.exercises.first(where: { $0.stage == stage })?.number,
       let path = try submit?({ $0.programs[number] = lines })
     else { return }

@@ -27,7 +27,7 @@ extension LessonRunner {
       let settings =
         (options.seed.map { ["seed=\($0)"] } ?? []) + (options.isVerbose ? ["trace=on"] : [])
         + settings
-      let program = try NodeProgram(path: path, bytes: configuration.files.open(path).readAll())
+      let program = NodeProgram(path: path, text: try configuration.files.text(of: path))
       mayBeScript = program.workloadName == nil && !settings.contains { $0.hasPrefix("workload=") }
       var report = try LabJudge(
         program, settings: settings, budget: configuration.budget,

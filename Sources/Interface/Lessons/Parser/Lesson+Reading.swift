@@ -36,9 +36,7 @@ extension Lesson {
   static func open(_ path: String, from files: any FileStore, seed: UInt64 = 0) throws(EngineError)
     -> (lesson: Lesson, text: String)
   {
-    guard let text = String(validating: try files.open(path).readAll(), as: UTF8.self) else {
-      throw EngineError("lesson", .syntax, "\(path): the file is not in UTF-8; save it as UTF-8")
-    }
+    let text = try files.text(of: path)
     do throws(LessonMistakes) {
       return (try Lesson(parsing: text, path: path, seed: seed), text)
     } catch { throw error.error }

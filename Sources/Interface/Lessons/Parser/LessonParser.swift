@@ -52,11 +52,9 @@ struct LessonParser {
     lesson = Lesson(path: path)
   }
 
-  /// The lines of a file, without line feeds or a byte order mark.
+  /// The lines of a file, without line feeds.
   static func lines(of text: String) -> [String] {
-    text.utf8.dropFirst(text.unicodeScalars.first == "\u{FEFF}" ? 3 : 0).split(
-      separator: 0x0A, omittingEmptySubsequences: false
-    ).map { String($0) ?? "" }
+    text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map { String($0) ?? "" }
   }
 
   mutating func parse() throws(LessonMistakes) -> Lesson {

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 import Labs
 import Shell
@@ -33,7 +34,9 @@ extension LessonRunner {
     else {
       return !NodeProgram.isPath(path) && configuration.families.index(forScript: path) != nil
     }
-    let text = String(decoding: bytes, as: UTF8.self)
+    // A script for kv need not be text.
+    let text =
+      (try? String(fileContents: bytes, path: path)) ?? String(decoding: bytes, as: UTF8.self)
     guard NodeProgram.isPath(path) else { return !Lesson.isLesson(text) }
     // A node that lacks its first line must still be told so.
     return settings.isEmpty && NodeProgram(path: path, text: text).workloadName == nil
@@ -66,7 +69,7 @@ extension LessonRunner {
     guard !options.isStrict else { throw .usage("--strict applies only to lessons") }
     var expected: [String]?
     if hasExpectedOutput(path) {
-      let bytes = try files.open(expectedPath).readAll()
+      let bytes = try DecodedInput(try files.open(expectedPath)).readAll()
       expected = ScriptRun.lines(of: String(decoding: bytes, as: UTF8.self))
     } else if !options.isUpdating {
       _ = try files.open(path)

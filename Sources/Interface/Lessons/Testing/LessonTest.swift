@@ -102,9 +102,9 @@ struct LessonTest {
 
   private mutating func test(_ probe: Probe, with configuration: SandboxConfiguration) {
     let path = probe.path.map { lesson.path.trimmingSuffix { $0 != "/" } + $0 } ?? lesson.path
-    let bytes = (try? configuration.files.open(path).readAll()) ?? []
+    let page = (try? configuration.files.text(of: path)) ?? ""
     var isInProbe = false
-    let text = LessonParser.lines(of: String(decoding: bytes, as: UTF8.self)).filter { line in
+    let text = LessonParser.lines(of: page).filter { line in
       isInProbe = line.hasPrefix("<!-- probe") || isInProbe && !line.hasPrefix("-->")
       return !isInProbe
     }

@@ -43,6 +43,7 @@ extension Console {
     else { return nil }
     script.variables.status.note(reported.error)
     sittingLog.lastError = reported.error
+    script.countError()
     script.lastFailure = lineFailure(reported, in: session)
     script.lastFailure?.isInResult = true
     // A person has just read the result, but a script's output may go anywhere.

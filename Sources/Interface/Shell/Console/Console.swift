@@ -89,11 +89,13 @@ public final class Console {
       script.lastTyped = (statement.withUnsafeBufferPointer { Array($0) }, session)
       experiments.editableText = nil
     }
-    if let location = origin.location {
-      printer.warnAboutEncoding(statement, in: session, at: location)
+    let supports = supports(of: session)
+    if !supports.shell.acceptsAnyBytes {
+      do throws(EngineError) { try ScriptInput.requireUTF8(statement) } catch {
+        return report(error, of: statement, in: session, at: origin.location)
+      }
     }
     printer.beginStatement()
-    let supports = supports(of: session)
     if !supports.isPsql { script.previous.clear() }
     if !origin.isVerbatim, supports.isPsql || !script.variables.isEmpty {
       if let replaced = substituting(statement, in: session) {
@@ -244,6 +246,7 @@ public final class Console {
     notify(.failed(error.message))
     screen?.transcript.runsClusterCommand = false
     sittingLog.lastError = error
+    script.countError()
     script.lastFailure = LineFailure(ofCommand: error, in: workbench.current.family)
     if let recorder = sittingLog.recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)

@@ -39,7 +39,6 @@ public final class ResultPrinter {
   package var takeLocation: ((EngineError, ScriptLocation?) -> Void)?
   /// A persistent error, such as a full disk, is reported once instead of before every prompt.
   var lastFlushError: EngineError?
-  private var hasWarnedAboutEncoding = false
 
   init(
     _ presentation: Presentation, output: any TextOutput, errors: any TextOutput,
@@ -142,24 +141,6 @@ public final class ResultPrinter {
   /// Writes advice for the person at the prompt.
   func showHint(_ text: String) {
     output.write(presentation.palette.painted(text, as: .dim) + "\n")
-  }
-
-  /// Warns once that a file is not UTF-8. Each family interprets the bytes itself, so a name may be
-  /// garbled.
-  func warnAboutEncoding(
-    _ text: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation
-  ) {
-    guard !hasWarnedAboutEncoding else { return }
-    let isWrong = text.withUnsafeBufferPointer { bytes in
-      bytes.reduce(0, |) >= 0x80 && String(validating: bytes, as: UTF8.self) == nil
-    }
-    guard isWrong, !hostedSession.host.family.shellSupport.checksEncoding else { return }
-    hasWarnedAboutEncoding = true
-    output.flush()
-    errors.write(
-      "\(location.file):\(location.line): this line is not valid UTF-8; "
-        + "convert the file with iconv -f WINDOWS-1252 -t UTF-8\n")
-    errors.flush()
   }
 
   // MARK: - Time and progress

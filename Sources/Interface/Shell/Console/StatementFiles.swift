@@ -1,4 +1,5 @@
 import Compression
+import DataFormats
 import EngineAPI
 import EngineHost
 import ImportExport
@@ -9,6 +10,8 @@ import Workbench
 struct StatementFiles {
   private let files: any FileStore
   private let workbench: Workbench
+  /// That of the files that a statement reads, if the user has named it.
+  var encoding: TextEncoding?
 
   init(_ files: any FileStore, _ workbench: Workbench) {
     self.files = files
@@ -22,16 +25,11 @@ struct StatementFiles {
     guard let names = hostedSession.session.importExport?.filesRead(by: statement), !names.isEmpty
     else { return try workbench.execute(statement, parameters: parameters, in: hostedSession) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
-    let (attached, notices) = try read(names, for: hostedSession)
+    let attached = try read(names, for: hostedSession)
     // The files are copied into the statement, and out of it again.
     try workbench.budget.checkLimits(taking: attached.reduce(0) { $0 + 3 * $1.content.count })
     let whole = AttachedFiles.joined(text, attached)
-    let outcome = try workbench.execute(whole.span, parameters: parameters, in: hostedSession)
-    switch outcome {
-    case .tag(let tag, let own): return .tag(tag, notices: notices + own)
-    case .rows(let rows) where !notices.isEmpty: return .rows(ObservedRows(rows, notices: notices))
-    default: return outcome
-    }
+    return try workbench.execute(whole.span, parameters: parameters, in: hostedSession)
   }
 
   /// Recognizes a COPY with a file, which runs in the client, as `\copy` does. The engine sees only
@@ -67,11 +65,10 @@ struct StatementFiles {
 
   /// Unpacks and decodes files as `\import` does. A script among them may read further files.
   private func read(_ names: [String], for hostedSession: HostedSession)
-    throws(EngineError) -> (files: [AttachedFiles.File], notices: [Notice])
+    throws(EngineError) -> [AttachedFiles.File]
   {
     var open = names
     var found: [AttachedFiles.File] = []
-    var notices: [Notice] = []
     while let name = open.popLast() {
       if found.contains(where: { $0.name == name }) { continue }
       let source = try files.source(name, workbench.budget)
@@ -79,13 +76,12 @@ struct StatementFiles {
         found.append((name, try source.contents()))
         continue
       }
-      let (content, encoding) = try source.text()
-      if encoding != .utf8 { notices.append("\(name) was read as \(encoding.rawValue)") }
+      let content = try source.text(as: encoding)
       try workbench.budget.checkLimits()
       found.append((name, content))
       open += hostedSession.session.importExport?.filesRead(by: content.span) ?? []
     }
-    return (found, notices)
+    return found
   }
 
   /// Copies rows between a file and a session.
@@ -100,6 +96,11 @@ struct StatementFiles {
         return try execute(statement.span, in: hostedSession)
       }
       var text = try files.contents(of: transfer.path, after: statement + [0x0A], workbench.budget)
+      let start = statement.count + 1
+      if TextEncoding.byteOrderMark(in: text[start...]) != nil {
+        text = try DecodedInput(MemoryInput(Array(text[start...]))).readAll(
+          after: statement + [0x0A])
+      }
       if text.last != 0x0A { text.append(0x0A) }
       return try hostedSession.host.runStep(named: step, sizeBytes: text.count) {
         () throws(EngineError) in try workbench.execute(text.span, in: hostedSession)

@@ -218,7 +218,7 @@ extension MetaCommand {
         }
         var schedule = context.console?.player.lastSchedule
         if let path {
-          schedule = String(decoding: try context.files.open(path).readAll(), as: UTF8.self)
+          schedule = try context.files.text(of: path)
         }
         guard let schedule else {
           throw .usage(
@@ -241,7 +241,7 @@ extension MetaCommand {
     -> Outcome
   {
     let (count, words) = try Nemesis.count(in: typed)
-    let program = try NodeProgram(path: words[0], bytes: context.files.open(words[0]).readAll())
+    let program = NodeProgram(path: words[0], text: try context.files.text(of: words[0]))
     let settings = (words == typed ? [] : ["schedules=\(count)"]) + words.dropFirst()
     var report = try LabJudge(
       program, settings: settings, budget: context.workbench.budget,

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 import Rendering
 import Workbench
@@ -5,12 +6,18 @@ import Workbench
 extension MetaCommand {
   static let scriptCommands: [MetaCommand] = [
     MetaCommand(
-      name: "run", aliases: ["i", "include"], group: .scripts, syntax: "[--echo] FILE",
+      name: "run", aliases: ["i", "include"], group: .scripts,
+      syntax: "[--echo] FILE [encoding=NAME]",
       psql: .wordsIgnoringSemicolon,
       summary: "run the statements in a file",
-      useCase: "execute a script, or restore a dump",
+      useCase: "execute a script",
       details: [
-        "Execution stops at the first error unless Loupe was started with --keep-going.",
+        "At the prompt, execution continues after an error, as in psql, and the errors are "
+          + "counted. It stops at a failed `\\c`, a lost connection or a refused `\\race` or "
+          + "`\\compare`, and at any error after `\\set ON_ERROR_STOP on`. In a script, it stops "
+          + "at the first error unless Loupe was started with --keep-going. To load a dump, use "
+          + "`\\import`.",
+        "The file is in UTF-8, unless it has a byte order mark or you name its encoding.",
         "The file's extension selects its family (.sql, .cql, .cypher, .js, .redis, .http), "
           + "unless the file selects a family itself or you are connected to a real server.",
         "When you run a long file from the prompt, only errors, notices and a final summary "
@@ -18,9 +25,11 @@ extension MetaCommand {
       ]
     ) { arguments throws(EngineError) in
       let (path, showsResults) = (try arguments.required("FILE"), arguments.has("--echo"))
+      let encoding = try arguments.option("encoding").map(TextEncoding.init(option:))
       return Action(effect: .script, needs: .allEngines, inputs: [.file(path)]) {
         context throws(EngineError) in
-        try ScriptFile(path, at: try context.requireConsole()).run(showsResults: showsResults)
+        try ScriptFile(path, at: try context.requireConsole()).run(
+          showsResults: showsResults, encoding: encoding)
       }
     },
     MetaCommand(

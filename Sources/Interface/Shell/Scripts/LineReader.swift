@@ -1,5 +1,4 @@
 import EngineAPI
-import ImportExport
 
 /// Reads a stream in 64 KiB chunks and splits it into lines, without copying them or creating
 /// strings.
@@ -20,10 +19,10 @@ public struct LineReader {
   private(set) var isAtEnd = false
   /// The total number of bytes read from the source.
   private(set) var readSizeBytes = 0
-  let source: any InputSource
+  let source: ScriptInput
 
   public init(_ source: any InputSource) {
-    self.source = DecodedInput(source)
+    self.source = ScriptInput(source)
     buffer = [UInt8](repeating: 0, count: Self.bufferSizeBytes)
   }
 

@@ -26,11 +26,12 @@ struct QuietRun {
     while !interrupt.isSet, try source.nextBatch() != nil {}
   }
 
-  func summary(of status: ExitStatus, nowNanoseconds: UInt64) -> String {
+  /// - Parameter remarks: such as `2 errors`.
+  func summary(_ remarks: [String], nowNanoseconds: UInt64) -> String {
     let tenths = (nowNanoseconds - startNanoseconds) / 100_000_000
     let count = ProgressLine.grouped(statementCount)
     let statements = statementCount == 1 ? "1 statement" : "\(count) statements"
-    let end = status == .ok ? "" : ", then stopped"
+    let end = remarks.map { ", \($0)" }.joined()
     let advice = statementCount == 0 ? "" : " (\\run --echo shows all)"
     return "\(path): \(statements) in \(tenths / 10).\(tenths % 10) s\(end)\(advice)"
   }

@@ -54,6 +54,11 @@ public final class ScriptContext {
   /// The number of running scripts; 0 at the prompt.
   var runDepth: Int { paths.count }
 
+  /// The number of errors so far, apart from expected ones.
+  private(set) var errorCount = 0
+
+  func countError() { if !expectsFailure { errorCount += 1 } }
+
   /// Sets or deletes a variable, and applies it if it is a setting.
   func set(variable name: String, to text: String?, in workbench: Workbench) throws(EngineError) {
     guard name == "ON_ERROR_STOP" || TransactionSettings.names.contains(name) else {

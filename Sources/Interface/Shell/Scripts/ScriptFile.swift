@@ -1,7 +1,9 @@
-import Rendering
-import EngineHost
 import Compression
+import DataFormats
 import EngineAPI
+import EngineHost
+import ImportExport
+import Rendering
 import Workbench
 
 /// A script that runs at a console, with the checks at its end.
@@ -19,26 +21,40 @@ struct ScriptFile {
   private var printer: ResultPrinter { console.printer }
   private var workbench: Workbench { console.workbench }
 
-  /// `\run`. At the prompt, the results of a long script are hidden.
-  /// - Returns: a summary of the run if its results were hidden.
-  func run(showsResults: Bool) throws(EngineError) -> Outcome? {
+  /// `\run`. At the prompt, it goes on after errors as psql does, and the results of a long script
+  /// are hidden.
+  /// - Returns: a summary of the run, if it had errors or its results were hidden.
+  func run(showsResults: Bool, encoding: TextEncoding? = nil) throws(EngineError) -> Outcome? {
     try script.checkDepth()
     let name = "\\run \(path)"
     let start = workbench.steps.last
     defer { workbench.steps.endScript(named: name, after: start) }
-    let source = try open()
+    var source = try open()
+    if let encoding { source = DecodedInput(source, as: encoding) }
     let isLong = source.sizeBytes.map { $0 >= QuietRun.fileSizeBytesMin } ?? true
-    let isQuiet =
-      printer.presentation.hasPrompt && printer.quietRun == nil && !showsResults && isLong
+    let hasPrompt = printer.presentation.hasPrompt
+    let isQuiet = hasPrompt && printer.quietRun == nil && !showsResults && isLong
     if isQuiet {
       printer.quietRun = QuietRun(path, startNanoseconds: console.stopwatch.monotonicNanoseconds)
     }
-    let status = play(source)
-    if status != .ok { script.fileFailure.status = status }
-    guard isQuiet, let quietRun = printer.quietRun else { return nil }
-    printer.quietRun = nil
+    let errorCount = script.errorCount
+    let ending = play(source, isForgiving: hasPrompt || console.modes.top is DumpMode)
+    if ending.status != .ok { script.fileFailure.status = ending.status }
+    let errors =
+      script.errorCount > errorCount ? counted(script.errorCount - errorCount, "error") : nil
+    let remarks = [errors, ending.hasStopped ? "then stopped" : nil].compactMap(\.self)
+    if hasPrompt, script.runDepth == 0, ending.isDump {
+      workbench.notices.append(
+        Notice(
+          "\(path) is a dump, and has changed settings such as search_path",
+          hint: "To keep them, and create missing roles, type `\\undo` and `\\import \(path)`."))
+    }
+    guard isQuiet, let quietRun = exchange(&printer.quietRun, with: nil) else {
+      guard hasPrompt, script.runDepth == 0, errors != nil else { return nil }
+      return .message("\(path): \(remarks.joined(separator: ", "))")
+    }
     return .message(
-      quietRun.summary(of: status, nowNanoseconds: console.stopwatch.monotonicNanoseconds))
+      quietRun.summary(remarks, nowNanoseconds: console.stopwatch.monotonicNanoseconds))
   }
 
   func open() throws(EngineError) -> any InputSource {
@@ -50,10 +66,16 @@ struct ScriptFile {
     return MemoryInput(try console.files.contents(of: path, workbench.budget))
   }
 
-  func play(_ source: any InputSource) -> ExitStatus {
-    let conditionDepth = script.enter(path)
+  func play(_ source: any InputSource) -> ExitStatus { play(source, isForgiving: false).status }
+
+  func play(_ source: any InputSource, isForgiving: Bool)
+    -> (status: ExitStatus, hasStopped: Bool, isDump: Bool)
+  {
+    let (conditionDepth, restriction) = (script.enter(path), script.restriction)
     defer { script.leave(closingConditionsTo: conditionDepth) }
     var runner = ScriptRunner(console, source: source, name: path == "-" ? "stdin" : path)
+    runner.isForgiving = isForgiving
+    let head = String(decoding: isForgiving ? runner.peek().prefix(200) : [], as: UTF8.self)
     let origin = (family: workbench.current.familyIndex, session: workbench.current.sessionName)
     let implied =
       script.picksFamilyByExtension
@@ -61,6 +83,8 @@ struct ScriptFile {
     if let implied { workbench.current.switchTo(family: implied) }
     let outerMode = console.modes.router
     var status = runner.run()
+    // The `\unrestrict` of a dump may not have run, and the prompt must not stay locked.
+    if isForgiving || runner.hasStopped { script.restriction = restriction }
     if console.modes.router !== outerMode, let error = console.dropUnfinishedBlock(of: path),
       status == .ok
     {
@@ -80,6 +104,7 @@ struct ScriptFile {
     if script.lastScriptFamilyIndex != nil {
       workbench.current.switchTo(family: origin.family, session: origin.session)
     }
-    return status
+    let isDump = FormatDetector.isPostgreSQLDump(head.split(whereSeparator: \.isNewline)[...])
+    return (status, runner.hasStopped, isDump)
   }
 }

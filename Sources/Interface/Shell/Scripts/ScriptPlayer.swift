@@ -64,7 +64,7 @@ final class ScriptPlayer {
   private static func read(_ source: any InputSource, named path: String) throws(EngineError)
     -> [UInt8]
   {
-    let input = DecodedInput(source)
+    let input = ScriptInput(source)
     var (bytes, chunk) = ([UInt8](), [UInt8](repeating: 0, count: LineReader.bufferSizeBytes))
     while case let count = chunk.withUnsafeMutableBytes({ input.read(into: $0) }), count > 0 {
       bytes += chunk[..<count]

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 import EngineHost
 import Workbench
@@ -38,6 +39,14 @@ extension ScriptRunner {
       copy.direction == .intoSession
       ? isScriptStream && hasData : isScriptStream || console.printer.redirection == nil
     return isInline ? (Array("\(copy.statement)\n".utf8), session) : nil
+  }
+
+  /// Whether a statement sets the encoding of a script that is already converted, which would
+  /// convert it twice.
+  func redeclaresEncoding(_ statement: Span<UInt8>, in session: HostedSession) -> Bool {
+    reader.source.isConverted
+      && session.host.family.support((any DatabaseDialect).self)?.kind(of: statement)
+        == .setsEncoding
   }
 
   /// Prepares for a read that may block. A server's load goes on until input arrives.

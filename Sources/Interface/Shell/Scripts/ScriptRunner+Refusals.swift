@@ -22,15 +22,30 @@ extension ScriptRunner {
       hasRefusedBlock = true
       // The rest of an entry shows whether the block has ended.
       stopsAfterBlock = !continues
-      return continues || isTyped
+      return isForgiving ? recordFailure(.cannotOpen) : continues || isTyped
     }
     // An unknown command may be a misspelling of any other.
-    guard continues, case .redirected = MetaCommand.named(by: line)?.laterLines ?? .redirected,
-      !console.workbench.servers.connected.isEmpty
+    let command = MetaCommand.named(by: line)
+    guard continues, case .redirected = command?.laterLines ?? .redirected,
+      isForgiving && command != nil || !console.workbench.servers.connected.isEmpty
     else { return continues }
     // The status also stops the scripts around this one.
     console.printer.warn(["the script stops, because its later lines could reach the wrong data"])
     return recordFailure(.cannotOpen)
+  }
+
+  /// Refuses a command that is not UTF-8, unless it only prints its text.
+  /// - Returns: whether the script continues; nil if the command should run.
+  mutating func refuseInvalidText(_ bytes: [UInt8], of line: String, at location: ScriptLocation?)
+    -> Bool?
+  {
+    do throws(EngineError) { try ScriptInput.requireUTF8(bytes.span) } catch {
+      guard console.script.conditions.isActive, MetaCommand.named(by: line)?.psql != .text else {
+        return nil
+      }
+      return recordFailure(console.report(error, in: line, at: location), ofCommand: line)
+    }
+    return nil
   }
 
   /// Handles a command inside a refused block.

@@ -18,6 +18,10 @@ public struct ScriptRunner {
   /// The file name for error locations; nil for unnamed text (`-c`).
   let name: String?
   private let keepsGoing: Bool
+  /// Set for a file that goes on after errors, unless its later lines could reach the wrong data.
+  var isForgiving = false
+  /// Whether a failure has ended the script early.
+  private(set) var hasStopped = false
   private var lineNumber = 1
   /// The number of upcoming input bytes that the session has already prefetched.
   private var prefetchedByteCount = 0
@@ -61,15 +65,20 @@ public struct ScriptRunner {
       if console.workbench.interrupt.isSet {
         let error = EngineError(
           "interrupted", .interrupted, "the script was cancelled before its next statement")
-        if status == .ok { status = console.report(error, in: "", at: location) }
+        if status.allowsContinuing || status == .ok {
+          status.record(console.report(error, in: "", at: location))
+        }
+        hasStopped = true
         break
       }
       if lineEnd == nil, console.script.conditions.isActive, !keepsDraft() {
         _ = resumePending(to: reader.end)
       }
-      guard let lineEnd, runLine(to: lineEnd), checkExpectedFailure(),
-        !console.printer.output.isClosed
+      // The last line of unreadable input may be incomplete too.
+      guard let lineEnd, buffered != nil || !reader.isAtEnd || reader.source.failure == nil
       else { break }
+      hasStopped = !(runLine(to: lineEnd) && checkExpectedFailure())
+      if hasStopped || console.printer.output.isClosed { break }
       console.printer.showProgress(
         done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
       if name != nil {
@@ -80,7 +89,10 @@ public struct ScriptRunner {
     console.printer.endProgress()
     reportSkippedLines()
     if let earlierPin { console.workbench.clock.unpin(to: earlierPin) }
-    if let failure = reader.source.failure { _ = fail(failure) }
+    if !hasStopped, let failure = reader.source.failure {
+      _ = fail(failure)
+      hasStopped = true
+    }
     return status
   }
 
@@ -181,7 +193,9 @@ public struct ScriptRunner {
     let length = PsqlArguments(bytes, isPsql: console.isInPsqlFamily)?.length ?? bytes.count
     let (location, failureCount, isInStatement) = (location, failureCount, pending != nil)
     consume(to: range.lowerBound + length)
-    let continues = runCommand(String(decoding: bytes[..<length], as: UTF8.self), at: location)
+    let line = String(decoding: bytes[..<length], as: UTF8.self)
+    let refusal = refuseInvalidText(Array(bytes[..<length]), of: line, at: location)
+    let continues = refusal ?? runCommand(line, at: location)
     if isInStatement, self.failureCount > failureCount {
       skipPending(continuedBy: bytes[..<length])
     }
@@ -392,7 +406,7 @@ public struct ScriptRunner {
   }
 
   private mutating func run(_ statement: Span<UInt8>, in session: HostedSession) -> ExitStatus? {
-    exchange(&skipsStatement, with: false)
+    exchange(&skipsStatement, with: false) || redeclaresEncoding(statement, in: session)
       ? nil : console.run(statement, StatementOrigin(session: session, location: location))
   }
 
@@ -469,7 +483,8 @@ public struct ScriptRunner {
     }
     status.record(failure)
     failureCount += 1
-    let continues = console.script.stopsOnError.map { !$0 } ?? (keepsGoing && !stopsForServer)
+    let continues =
+      console.script.stopsOnError.map { !$0 } ?? (isForgiving || keepsGoing && !stopsForServer)
     return continues && failure.allowsContinuing
   }
 }

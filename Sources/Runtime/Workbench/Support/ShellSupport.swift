@@ -56,8 +56,8 @@ package struct ShellSupport: Sendable {
   package var hasFullGrammar = false
   /// Other families borrow this one's keywords, so an ambiguous statement is taken to be its own.
   package var ownsSharedKeywords = false
-  /// The family reports text in the wrong encoding itself.
-  package var checksEncoding = false
+  /// A statement need not be UTF-8: its values are bytes, or the session has its own encoding.
+  package var acceptsAnyBytes = false
   /// `\import` gives the family the objects of a JSON file as whole documents, not as columns.
   package var importsDocuments = false
   /// `\import` gives the family the exact text of each value in a JSON file.

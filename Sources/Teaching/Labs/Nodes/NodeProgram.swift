@@ -7,17 +7,10 @@ package struct NodeProgram: Equatable, Sendable {
 
   package init(path: String, text: String) {
     self.path = path
-    lines = text.trimmingPrefix("\u{FEFF}")
+    lines =
+      text
       .split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" || $0 == "\r" }
       .map(String.init)
-  }
-
-  /// - Throws: if the file is not in UTF-8.
-  package init(path: String, bytes: [UInt8]) throws(EngineError) {
-    guard !bytes.contains(0), let text = String(validating: bytes, as: UTF8.self) else {
-      throw EngineError("lab", .syntax, "\(path): the file is not in UTF-8; save it as UTF-8")
-    }
-    self.init(path: path, text: text)
   }
 
   /// Whether a command's argument names a program.

@@ -56,7 +56,7 @@ extension QueryCompiler {
   private static func doublingEscapedQuotes(_ file: [UInt8], _ separator: UInt8) -> [UInt8] {
     let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
     guard file.contains(backslash) else { return file }
-    var rest = file.dropFirst(file.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
+    var rest = file[...]
     var (result, isQuoted): ([UInt8], Bool) = ([], false)
     while let byte = rest.popFirst() {
       if isQuoted, byte == backslash, rest.first == quote || rest.first == backslash {

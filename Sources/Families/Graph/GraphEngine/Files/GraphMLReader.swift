@@ -67,9 +67,11 @@ struct GraphMLReader {
         owner = .edge
         element = Element(
           id: id, source: source, target: target, labels: Self.labels(tag["label"] ?? ""))
-      case "data" where !reader.isSelfClosing:
+      case "data":
         let value = try Self.content(reader)
-        if let id = tag["key"] { set(id, value, of: &element, owner) }
+        if let id = tag["key"], !value.isEmpty || isText(id, owner) {
+          set(id, value, of: &element, owner)
+        }
       default: break
       }
     }
@@ -81,6 +83,10 @@ struct GraphMLReader {
     var text: [UInt8] = []
     while try reader.next() == .text { text += reader.text }
     return String(decoding: text, as: UTF8.self)
+  }
+
+  private func isText(_ id: String, _ owner: Owner) -> Bool {
+    keys.first { $0.id == id && $0.belongs(to: owner) }?.type == "string"
   }
 
   private static func labels(_ text: String) -> [String] {

@@ -95,7 +95,7 @@ struct XMLElement {
 extension XMLReader {
   /// - Parameter format: what the file should be, for error messages.
   convenience init(_ text: [UInt8], format: String) {
-    self.init(checking: text) { .argument("Invalid \(format) in line \($1): \($0)") }
+    self.init(text: text) { .argument("Invalid \(format) in line \($1): \($0)") }
   }
 }
 

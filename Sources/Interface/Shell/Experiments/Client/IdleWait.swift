@@ -38,14 +38,6 @@ extension Workbench {
   }
 }
 
-extension String {
-  /// A file's text, without a byte order mark.
-  init(fileContents bytes: [UInt8]) {
-    self.init(
-      decoding: bytes.dropFirst(bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0), as: UTF8.self)
-  }
-}
-
 extension [Int] {
   /// Every order of the elements, starting with the given one.
   var permutations: [[Int]] {

@@ -50,7 +50,9 @@ extension MetaCommand {
         context throws(EngineError) in
         let script = try context.requireConsole().script
         let bytes = try context.files.contents(of: path, context.workbench.budget)
-        let workload = try DesignWorkload(parsing: String(fileContents: bytes), path: path) {
+        let workload = try DesignWorkload(
+          parsing: String(fileContents: bytes, path: path), path: path
+        ) {
           line, family in
           guard !script.variables.isEmpty,
             let index = context.workbench.families.index(named: family),

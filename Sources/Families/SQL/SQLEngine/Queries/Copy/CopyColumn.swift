@@ -82,7 +82,12 @@ struct CopyColumn {
   private static func requireText(_ cell: Cell) throws(EngineError) {
     if isPlain(cell) { return }
     if cell.contains(0) { throw .invalidUTF8([0]) }
-    if let bad = UTF8Text.firstInvalid(Array(cell)) { throw .invalidUTF8(bad) }
+    guard let bad = UTF8Text.firstInvalid(Array(cell)) else { return }
+    var error = EngineError.invalidUTF8(bad)
+    error.hint =
+      "Name the data's encoding with COPY's option ENCODING 'NAME', or with SET client_encoding. "
+      + ClientEncoding.commonNames
+    throw error
   }
 
   /// Whether all bytes are ASCII and nonzero.

@@ -80,7 +80,8 @@ struct SessionRoles {
       throw .sql(
         .undefinedObject, "role \"\(name.text)\" does not exist", at: name.span,
         hint: NearestName.hint(name.text, among: names)
-          ?? "CREATE ROLE \(Deparser.quoted(name.text)) makes it.")
+          ?? "CREATE ROLE \(Deparser.quoted(name.text)) makes it."
+      ).because(.unknownRole(name: name.text))
     }
     return role
   }

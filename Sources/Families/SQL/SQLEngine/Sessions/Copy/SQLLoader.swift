@@ -24,7 +24,7 @@ final class SQLLoader: BulkLoader {
     let shown = Deparser.text(name)
     isInTransaction = session.transaction?.isExplicit == true
     target = "table \(shown)"
-    let names = table.columns.map { Self.folded($0.name) }
+    let names = table.columns.map { Self.columnName($0.name) }
     stored = Array(names.indices)
     if let found = session.names.findRelation(name) {
       guard case .relation(let relation) = found, relation.kind == .table else {
@@ -52,7 +52,8 @@ final class SQLLoader: BulkLoader {
       }
     }
     let list = stored.map { [columns] in Deparser.quoted(columns[$0].name) }.joined(separator: ", ")
-    copy = "COPY \(shown) (\(list)) FROM STDIN;\n"
+    let encoding = session.settings.clientEncoding == nil ? "" : " (ENCODING 'UTF8')"
+    copy = "COPY \(shown) (\(list)) FROM STDIN\(encoding);\n"
   }
 
   /// Parses `table` or `schema.table`.
@@ -63,8 +64,14 @@ final class SQLLoader: BulkLoader {
   }
 
   /// Folds a name to lowercase like an unquoted identifier, unless it needs quotes.
-  private static func folded(_ name: String) -> String {
+  fileprivate static func folded(_ name: String) -> String {
     isWord(name) ? String(decoding: name.utf8.map(ASCII.lowercased), as: UTF8.self) : name
+  }
+
+  /// A table cannot have a column with the name of a system column.
+  fileprivate static func columnName(_ name: String) -> String {
+    let isTaken = ["xmin", "xmax", "cmin", "cmax", "ctid", "tableoid"].contains(folded(name))
+    return folded(name) + (isTaken ? "_" : "")
   }
 
   private static func isWord(_ name: String) -> Bool {
@@ -91,7 +98,7 @@ final class SQLLoader: BulkLoader {
     return columns
   }
 
-  private static func typeName(_ type: ValueType) -> String {
+  fileprivate static func typeName(_ type: ValueType) -> String {
     switch type {
     case .boolean: "boolean"
     case .integer: "bigint"
@@ -154,6 +161,17 @@ final class SQLLoader: BulkLoader {
       ? [.text("ROLLBACK TO SAVEPOINT \(Self.savepoint)")] + finishStatements : [.text("ROLLBACK")]
   }
 }
+
+/// The name that `\import` gives a table, as SQL spells it.
+package func importedName(_ name: String) -> String { Deparser.quoted(SQLLoader.folded(name)) }
+
+/// The name that `\import` gives a column, as SQL spells it.
+package func importedColumn(_ name: String) -> String {
+  Deparser.quoted(SQLLoader.columnName(name))
+}
+
+/// The type that `\import` gives a column.
+package func importedType(_ type: ValueType) -> String { SQLLoader.typeName(type) }
 
 /// The table that `\export` reads, as SQL spells it; nil if the text is a query. A name means what
 /// it means to `\import`, unless it has SQL's own quotes or a database.

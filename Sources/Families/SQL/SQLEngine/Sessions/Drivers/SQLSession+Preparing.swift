@@ -91,8 +91,8 @@ extension SQLSession: StatementPreparer {
     let dataStart = CopyExtent.split(text)?.dataStart ?? text.count
     let data = text.extracting(dataStart..<text.count).withUnsafeBufferPointer { Array($0) }
     let statement = text.extracting(0..<dataStart)
-    guard isDriver else { return try decoded(statement) + data }
-    try ClientEncoding.requireUTF8(statement)
+    if !isDriver, settings.clientEncoding != nil { return try decoded(statement) + data }
+    try ClientEncoding.requireUTF8(statement, isMarked: !isDriver)
     return statement.withUnsafeBufferPointer { Array($0) } + data
   }
 

@@ -17,6 +17,7 @@ struct RoleSwitch {
     if isRole, name == "none" { return chooseNoRole(isLocal: isLocal) }
     guard let role = roles.role(named: name) else {
       throw .sql(.invalidParameterValue, "role \"\(name)\" does not exist")
+        .because(.unknownRole(name: name))
     }
     let own = isRole ? roles.sessionRole : roles.connectedRole ?? Role.superuser
     let isAllowed =

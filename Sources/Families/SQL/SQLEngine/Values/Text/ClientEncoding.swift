@@ -1,22 +1,19 @@
+import DataFormats
 import EngineAPI
 import SQLSyntax
 
-/// A single-byte encoding, as named by `client_encoding`, COPY's ENCODING or `convert`.
+/// An encoding other than UTF-8, as named by `client_encoding`, COPY's ENCODING or `convert`.
 ///
 /// The engine works in UTF-8. A driver's statements and messages are converted by the protocol
 /// handler; its values and COPY data are converted by the engine. At the prompt and in scripts,
 /// only input is converted.
 package struct ClientEncoding: Sendable {
   let name: String
-  /// The characters of the bytes from 0x80 on; nil for an unassigned byte.
-  private let upper: [Unicode.Scalar?]
-  private let bytes: [Unicode.Scalar: UInt8]
+  private let encoding: TextEncoding
 
-  init(_ name: String, upper: [Unicode.Scalar?]) {
-    (self.name, self.upper) = (name, upper)
-    var bytes: [Unicode.Scalar: UInt8] = [:]
-    for case (let index, let scalar?) in upper.enumerated() { bytes[scalar] = UInt8(0x80 + index) }
-    self.bytes = bytes
+  private init(_ name: String, _ encoding: TextEncoding) {
+    self.name = name
+    self.encoding = encoding
   }
 
   /// The encoding of a value of `client_encoding`; nil if it needs no conversion.
@@ -46,56 +43,52 @@ package struct ClientEncoding: Sendable {
 
   /// - Parameter name: a canonical name.
   /// - Returns: nil if the encoding needs no conversion.
-  /// - Throws: 0A000 for a multibyte encoding other than UTF-8.
+  /// - Throws: 0A000 for an encoding that ICU lacks.
   package static func named(_ name: String) throws(EngineError) -> ClientEncoding? {
     if name == "UTF8" || name == "SQL_ASCII" { return nil }
-    guard let encoding = singleByte[name] else {
+    let usual = name.hasPrefix("WIN") ? "windows-" + name.dropFirst(3) : name
+    guard let encoding = TextEncoding(named: converterNames[name] ?? usual) else {
       throw .sql(
         .featureNotSupported, "conversion between \(name) and UTF8 is not supported",
-        hint: "Loupe supports UTF8 and the single-byte encodings, such as LATIN1 and WIN1252.")
+        hint: "Convert the text to UTF-8 first, for example with iconv.")
     }
-    return encoding
+    return ClientEncoding(name, encoding)
   }
 
   /// Converts a text to UTF-8.
-  /// - Throws: 22P05 for an unassigned byte.
+  /// - Throws: 22P05 for bytes that are no character.
   package func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(text.count + text.count / 8)
-    for index in text.indices {
-      let byte = text[index]
-      if byte < 0x80 {
-        result.append(byte)
-      } else if let scalar = upper[Int(byte) - 0x80] {
-        UTF8.encode(scalar) { result.append($0) }
-      } else {
-        throw Self.untranslatable([byte], from: name, to: "UTF8")
-      }
+    let converted: [UInt8]
+    do { converted = try TextConverter(from: encoding).converted(text) } catch {
+      throw Self.untranslatable(error.bytes, from: name, to: "UTF8")
     }
-    return result
+    if let byte = unassignedByte(in: converted) {
+      throw Self.untranslatable([byte], from: name, to: "UTF8")
+    }
+    return converted
+  }
+
+  /// Like Windows, ICU maps a code page's unassigned bytes to control codes, unlike PostgreSQL.
+  private func unassignedByte(in text: [UInt8]) -> UInt8? {
+    guard name.hasPrefix("WIN") else { return nil }
+    return zip(text, text.dropFirst()).first { $0 == 0xC2 && $1 < 0xA0 }?.1
   }
 
   /// Converts a text from UTF-8.
   /// - Throws: 22P05 for a character that the encoding lacks.
   func encoded(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     guard text.contains(where: { $0 >= 0x80 }) else { return text }
-    var result: [UInt8] = []
-    for scalar in String(decoding: text, as: UTF8.self).unicodeScalars {
-      guard let byte = byte(of: scalar) else {
-        throw Self.untranslatable(Array(String(scalar).utf8), from: "UTF8", to: name)
-      }
-      result.append(byte)
+    if let byte = unassignedByte(in: text) {
+      throw Self.untranslatable([0xC2, byte], from: "UTF8", to: name)
     }
-    return result
+    do { return try TextConverter(from: .utf8, to: encoding).converted(text.span) } catch {
+      throw Self.untranslatable(error.bytes, from: "UTF8", to: name)
+    }
   }
 
   /// Converts a message or name, with a question mark for each character that the encoding lacks.
   package func encoded(lossily text: String) -> [UInt8] {
-    text.unicodeScalars.map { byte(of: $0) ?? UInt8(ascii: "?") }
-  }
-
-  private func byte(of scalar: Unicode.Scalar) -> UInt8? {
-    scalar.isASCII ? UInt8(truncatingIfNeeded: scalar.value) : bytes[scalar]
+    text.unicodeScalars.flatMap { (try? encoded(Array($0.utf8))) ?? [UInt8(ascii: "?")] }
   }
 
   private static func untranslatable(_ bytes: [UInt8], from source: String, to target: String)
@@ -109,49 +102,18 @@ package struct ClientEncoding: Sendable {
   }
 
   /// Checks that the text is valid UTF-8.
+  /// - Parameter isMarked: whether the error has a position, which a driver's does not.
   /// - Throws: 22021, listing the invalid bytes.
-  static func requireUTF8(_ text: Span<UInt8>) throws(EngineError) {
-    var index = 0
-    while index < text.count {
-      // The last eight bytes may overlap those before them.
-      if text.count >= 8,
-        text.bytes.unsafeLoadUnaligned(fromByteOffset: min(index, text.count - 8), as: UInt64.self)
-          & 0x8080_8080_8080_8080 == 0
-      {
-        index += 8
-        continue
-      }
-      let first = text[index]
-      if first < 0x80 {
-        index += 1
-        continue
-      }
-      let count = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4
-      // Reject overlong encodings, surrogates and code points above U+10FFFF.
-      let second: ClosedRange<UInt8> =
-        switch first {
-        case 0xE0: 0xA0...0xBF
-        case 0xED: 0x80...0x9F
-        case 0xF0: 0x90...0xBF
-        case 0xF4: 0x80...0x8F
-        default: 0x80...0xBF
-        }
-      let isWhole = index + count <= text.count
-      let isValid =
-        (0xC2...0xF4).contains(first) && isWhole && second.contains(text[index + 1])
-        && (2..<count).allSatisfy { text[index + $0] & 0xC0 == 0x80 }
-      guard isValid else {
-        let bytes = (index..<min(index + ((0xC0..<0xF8).contains(first) ? count : 1), text.count))
-          .map { offset in
-            let digits = String(text[offset], radix: 16)
-            return "0x" + (digits.count < 2 ? "0" : "") + digits
-          }
-        throw .sql(
-          .characterNotInRepertoire,
-          "invalid byte sequence for encoding \"UTF8\": \(bytes.joined(separator: " "))",
-          hint: "SET client_encoding = 'LATIN1' reads files that were written so.")
-      }
-      index += count
+  static func requireUTF8(_ text: Span<UInt8>, isMarked: Bool = false) throws(EngineError) {
+    do { _ = try UTF8Span(validating: text) } catch {
+      // PostgreSQL lists as many bytes as the first one announces.
+      let start = error.byteOffsets.lowerBound
+      let announced = (~text[start]).leadingZeroBitCount
+      let end = min(start + ((2...4).contains(announced) ? announced : 1), text.count)
+      var invalid = EngineError.invalidUTF8((start..<end).map { text[$0] })
+      invalid.hint = "Name the file's encoding with SET client_encoding = 'NAME'. " + commonNames
+      if isMarked { invalid.span = SourceSpan(start..<start + 1) }
+      throw invalid
     }
   }
 }

@@ -2,7 +2,7 @@ import DataFormats
 import EngineAPI
 import SQLSyntax
 
-/// The `xml` type, which stores its text after checking tags, attributes, nesting and references.
+/// The `xml` type, which stores its text after checking that it is well-formed.
 ///
 /// No function looks inside a value.
 enum XMLText {
@@ -12,49 +12,20 @@ enum XMLText {
     let error = EngineError.sql(
       isDocument ? .invalidXMLDocument : .invalidXMLContent,
       isDocument ? "invalid XML document" : "invalid XML content")
-    let reader = XMLReader(checking: text) { _, _ in error }
-    var rootCount = 0
-    while let event = try reader.next() {
-      if event == .open {
-        rootCount += 1
-        try reader.skipElement()
-      } else if isDocument, !reader.text.allSatisfy(ASCII.isSpace) {
-        throw error
-      }
-    }
-    guard !isDocument || rootCount == 1, hasValidReferences(text),
-      text.allSatisfy({ $0 >= 0x20 || [9, 10, 13].contains($0) })
-    else { throw error }
+    if isWellFormed(text, error) { return text }
+    // Content is whatever can stand inside an element, after an optional declaration.
+    let hasDeclaration =
+      text.starts(with: "<?xml".utf8) && text.dropFirst(5).first.map(ASCII.isSpace) == true
+    let start = hasDeclaration ? text.firstIndex(of: UInt8(ascii: ">")).map { $0 + 1 } ?? 0 : 0
+    let wrapped = Array(text[..<start]) + Array("<r>".utf8) + text[start...] + Array("</r>".utf8)
+    guard !isDocument, isWellFormed(wrapped, error) else { throw error }
     return text
   }
 
-  /// Whether each `&` outside comments, CDATA and processing instructions begins a reference. A
-  /// document type may define entities, so any name is accepted after one.
-  private static func hasValidReferences(_ text: [UInt8]) -> Bool {
-    let sections = [("<!--", "-->"), ("<![CDATA[", "]]>"), ("<?", "?>")]
-    var (rest, hasDocumentType) = (text[...], false)
-    while let start = rest.firstIndex(where: { "<&".utf8.contains($0) }) {
-      rest = rest[start...]
-      if let (_, end) = sections.first(where: { rest.starts(with: $0.0.utf8) }) {
-        rest = rest[(rest.indices.first { rest[$0...].starts(with: end.utf8) } ?? rest.endIndex)...]
-        continue
-      }
-      if rest.starts(with: "<!DOCTYPE".utf8) { hasDocumentType = true }
-      guard rest.popFirst() == UInt8(ascii: "&") else { continue }
-      let name = rest.prefix { ASCII.isWord($0) || $0 >= 0x80 || "#-.:".utf8.contains($0) }
-      guard rest.dropFirst(name.count).first == UInt8(ascii: ";"),
-        hasDocumentType || isPredefined(String(decoding: name, as: UTF8.self))
-      else { return false }
-    }
+  private static func isWellFormed(_ document: [UInt8], _ error: EngineError) -> Bool {
+    let reader = XMLReader(text: document) { _, _ in error }
+    do { while try reader.next() != nil {} } catch { return false }
     return true
-  }
-
-  private static func isPredefined(_ name: String) -> Bool {
-    guard name.hasPrefix("#") else { return ["amp", "lt", "gt", "quot", "apos"].contains(name) }
-    let code =
-      name.hasPrefix("#x") ? UInt32(name.dropFirst(2), radix: 16) : UInt32(name.dropFirst())
-    return code.map { Unicode.Scalar($0) != nil && ($0 >= 0x20 || [9, 10, 13].contains($0)) }
-      ?? false
   }
 
   /// The text without the encoding in its XML declaration, and without a declaration that only
