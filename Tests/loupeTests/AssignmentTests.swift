@@ -197,7 +197,7 @@ import Testing
       "mkdir -p c/bob; sed 's/++count/id/' start.js | tee c/.al.js >c/bob/ids.js;"
         + " sed 's/++count/new ArrayBuffer(1.2e9).byteLength/' start.js >c/big.js;"
         + " printf '\\377\\376a' >c/wide.txt; loupe test lab.md --hand-in c")
-    for text in [".al.js: 2 of 2", "bob/ids.js: 2 of 2", "UTF-16", "ExceededMemoryLimit"] {
+    for text in [".al.js: 2 of 2", "bob/ids.js: 2 of 2", "not in UTF-8", "ExceededMemoryLimit"] {
       #expect(report.contains(text), "\(report)")
     }
   }

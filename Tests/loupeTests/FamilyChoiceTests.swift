@@ -53,7 +53,8 @@ import Testing
 
   static let arguments = [
     Case(["sql", "-c", "SELECT 6 * 7"], "42"), Case(["Postgres", "-c", "SELECT 6 * 7"], "42"),
-    Case(["schema.sql"], status: 2, "loupe run schema.sql"),
+    Case(["a.cyp"], status: 2, "loupe run a.cyp"),
+    Case(["schema.sql", "-c", "SELECT doc + 1 FROM t"], "43"),
     Case(["missing.cql", "-c", "SET a 1"], status: 2, "there is no such file"),
     Case(["serve", "redis", "--", "/bin/echo", "ran"], "ran"),
     Case(["mongo", "--family", "sql"], status: 2, "./mongo"),

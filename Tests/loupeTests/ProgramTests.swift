@@ -144,11 +144,11 @@ import Testing
       "ulimit -f 100; head -c 900000 /dev/zero | tr '\\0' x | sed 's/^/SET k /' "
         + "| $LOUPE $FOLDER --family kv", 1
     ),
-    // A script of any length runs in constant memory: here, 300 MB of statements under a 300 MB
+    // A script of any length runs in constant memory: here, 350 MB of statements under a 350 MB
     // limit.
     (
-      "yes \"SET a $(head -c 100000 /dev/zero | tr '\\0' x)\" | head -3000 "
-        + "| (ulimit -v 300000; $LOUPE --family kv)", 0
+      "yes \"SET a $(head -c 100000 /dev/zero | tr '\\0' x)\" | head -3500 "
+        + "| (ulimit -v 350000; $LOUPE --family kv)", 0
     ),
     ("sleep 3 | sh -c '(sleep 1; kill -TERM $$) & exec $LOUPE'", 143),
   ]

@@ -85,6 +85,8 @@ package struct Evidence: Equatable, Sendable {
     case allOrders = "all orders"
     /// Seeded schedules of faults or of interleavings were run.
     case schedules
+    /// Each statement was run on a copy, and its locks and work were recorded.
+    case rehearsal
   }
 
   package let method: Method

@@ -82,16 +82,18 @@ extension EngineHost {
   /// Returns an exact, independent copy in memory.
   /// - Parameter position: the journal position to copy; nil for the current state.
   /// - Throws: a `history` error if the journal cannot reproduce the state.
-  public func copied(as configuration: Configuration, at position: UndoHistory.Position? = nil)
-    throws(EngineError) -> EngineHost
-  {
+  public func copied(
+    as configuration: Configuration, at position: UndoHistory.Position? = nil,
+    skipsSlowQueries: Bool = false
+  ) throws(EngineError) -> EngineHost {
     var (snapshot, configuration) = (snapshot(), configuration)
     if let position, snapshot.journal.isRecording { snapshot.journal.truncate(at: position) }
     if snapshot.journal.endsAfterRestartImage {
       snapshot.journal.discard("the cluster's history is too long to repeat exactly")
     }
     (configuration.hasCheapImages, configuration.keepsTrail) = (true, false)
-    return try EngineHost(snapshot, as: configuration)
+    guard skipsSlowQueries else { return try EngineHost(snapshot, as: configuration) }
+    return try Self.restoring(snapshot, as: configuration, disk: MemoryDisk())
   }
 }
 

@@ -95,7 +95,7 @@ extension Usage {
   /// It fits an 80×24 screen.
   private static var overview: [HelpBlock] {
     let prompts: [(String, String)] = [
-      ("loupe [DIR] [DUMP]", "open a prompt; store data in DIR; load a .sql or .db file"),
+      ("loupe [DIR]", "open a prompt, with data in DIR or from a .sql or .db file"),
       ("loupe FAMILY", "start in kv, sql, doc, cql, cypher, search, stream or queue"),
       ("loupe ADDRESS", "connect to a server, such as redis://host"),
     ]

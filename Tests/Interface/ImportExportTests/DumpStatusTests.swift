@@ -11,8 +11,8 @@ import Testing
         "-- PostgreSQL database dump\nCREATE TABLE t (n int);\nCOPY t FROM stdin;\n1\n",
         .statementFailed
       ),
-    ] as [(String, ExitStatus)])
-  func `a dump fails unless what it skips is harmless`(dump: String, status: ExitStatus) {
+    ] as [(String, Shell.ExitStatus)])
+  func `a dump fails unless what it skips is harmless`(dump: String, status: Shell.ExitStatus) {
     let harness = ImportHarness()
     harness.files.contents["d.sql"] = Array(dump.utf8)
     #expect(harness.console.runText("\\import d.sql") == status)

@@ -32,6 +32,8 @@ public final class StatementBudget {
   public var scheduler: (any StatementScheduler)?
   /// Gets a turn after each batch; nil unless a real server is connected.
   public var backgroundWork: (any BackgroundWork)?
+  /// Stops a statement, as a timeout would, once it returns true. It is asked after each batch.
+  public var isOverLimit: (() -> Bool)?
   /// See ``forces(_:)``.
   public var forcedPath: ForcedPath?
   /// Set while engines open files that are likely to be opened again.
@@ -82,6 +84,7 @@ public final class StatementBudget {
     if endsBatch {
       pollCount &+= 1
       backgroundWork?.step()
+      if isOverLimit?() == true { return .interrupted(.statementTimeout) }
     }
     allocatedBytes &+= sizeBytes
     if allocatedBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }

@@ -61,6 +61,7 @@ private let shellSupport: ShellSupport = {
   shell.quotedValueSite = { ["42703", "42601"].contains($0.code) ? .atError : nil }
   shell.variableSites = { SQLScripts.variableSites(in: $0, $1) }
   shell.psqlDialect = SQLScripts()
+  shell.hasMigrations = true
   shell.insertTarget = { (source, execute) throws(EngineError) in
     try exportedTable(named: source).map { (table) throws(EngineError) in
       try InsertTarget(describing: table, execute)

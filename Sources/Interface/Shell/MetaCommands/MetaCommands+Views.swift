@@ -50,22 +50,17 @@ extension MetaCommand {
       name: "why", group: .views, inLesson: .inspection,
       summary: "explain how the last statement was executed, in any family",
       useCase: "find out why a query was slow, failed or returned nothing, and if it used an index",
-      explainsUseCase: true
-    ) { arguments in
+      explainsUseCase: true,
+      details: [
+        "After a slow statement, \\why builds likely indexes on a copy of the database and runs "
+          + "the statement again. It prints those that saved at least two thirds of the reads. "
+          + "This takes a few seconds at most, and \\prove tries what was left out.",
+        "After a schema change, it names the locks, what they block, and the tables that were "
+          + "scanned or rewritten. On a real server, it creates nothing and runs nothing again.",
+      ]
+    ) { _ in
       Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
-        if let server = context.workbench.servers.chosen(of: context.workbench.current.familyIndex),
-          let topic = server.engine.planTopic
-        {
-          let session = try context.workbench.currentSession().name
-          return .view(name: "why", try server.engine.viewModel(of: topic, arguments: [session]))
-        }
-        try context.workbench.servers.expectLocalEngine(context.workbench.current.familyIndex)
-        guard let why = context.workbench.current.why() else {
-          return .message("there is no statement to explain; run one, and then \\why")
-        }
-        guard !context.workbench.passwords.isIn(why) else { return .hiddenExplanation }
-        context.workbench.current.lastView = .why
-        return .view(name: "why", why)
+        try context.workbench.explainLastStatement()
       }
     },
     MetaCommand(

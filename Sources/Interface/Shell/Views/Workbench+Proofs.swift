@@ -5,9 +5,25 @@ import Topologies
 import Workbench
 
 extension Workbench {
+  /// `\why`, which is also a view that `\prove` can test.
+  func explainLastStatement() throws(EngineError) -> Outcome {
+    if let server = servers.chosen(of: current.familyIndex), let topic = server.engine.planTopic {
+      let session = try currentSession().name
+      return .view(name: "why", try server.engine.viewModel(of: topic, arguments: [session]))
+    }
+    try servers.expectLocalEngine(current.familyIndex)
+    guard let why = current.why().map({ current.advising($0, at: steps.last) }) else {
+      return .message("there is no statement to explain; run one, and then \\why")
+    }
+    guard !passwords.isIn(why) else { return .hiddenExplanation }
+    current.lastView = .why
+    return .view(name: "why", why)
+  }
+
   /// Tests the claim of the last view or `\why`. The view is taken again, so the claim describes
   /// the current state.
   func prove() throws(EngineError) -> Outcome {
+    if let outcome = try current.proveAdvice(at: steps.last) { return outcome }
     guard let (viewModel, host) = try pollPending() else {
       throw .usage(
         "there is no conclusion to test yet", hint: "Run \\view or \\why first.")

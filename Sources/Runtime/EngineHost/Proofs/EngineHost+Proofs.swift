@@ -67,7 +67,7 @@ extension EngineHost {
 extension UndoHistory {
   /// The position before the last typed statement; nil if it has been dropped. Undo steps are not
   /// used, because one step may be a whole file.
-  fileprivate var beforeLastStatement: Position? {
+  var beforeLastStatement: Position? {
     var position = end
     while position.segment >= 0 {
       while position.event > 0 {

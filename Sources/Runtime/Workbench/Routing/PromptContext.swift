@@ -22,6 +22,8 @@ package final class PromptContext {
   var lastSession: HostedSession?
   var lastFailure: FailureViewModel?
   package var lastView: ShownView?
+  /// The last trial of indexes, and the step that was the newest then.
+  private var lastAdvice: (advice: IndexAdvice, step: UInt64)?
   private let families: [Family]
 
   init(_ families: [Family]) { self.families = families }
@@ -48,6 +50,7 @@ package final class PromptContext {
     lastSession = nil
     lastFailure = nil
     lastView = nil
+    lastAdvice = nil
   }
 
   /// The explanation of the last statement; nil if there was none.
@@ -56,6 +59,31 @@ package final class PromptContext {
     let session = lastSession.session
     let why = lastFailure == nil ? session.why() : session.whyRefused() ?? lastFailure
     return why.map { StatementPathViewModel($0, of: session) ?? $0 }
+  }
+
+  /// Adds a trial of indexes to the explanation of the last statement.
+  /// - Parameter step: the newest step. The advice is kept for ``proveAdvice(at:)`` until the next.
+  package func advising(_ why: any ViewModel, at step: UInt64, isLimited: Bool = true)
+    -> any ViewModel
+  {
+    lastAdvice = nil
+    guard lastFailure == nil, let lastSession, lastHost?.isBusy == false,
+      let advice = TrialCopy(of: lastSession).adviseIndexes(isLimited: isLimited)
+    else { return why }
+    lastAdvice = (advice, step)
+    return AdvisedViewModel(why, advice)
+  }
+
+  /// Tries the indexes that `\why` has left out, or else measures its advice again.
+  /// - Returns: nil if there is neither.
+  package func proveAdvice(at step: UInt64) throws(EngineError) -> Outcome? {
+    guard case .why? = lastView, let (advice, advisedStep) = lastAdvice, advisedStep == step,
+      let lastSession, lastHost?.isBusy == false
+    else { return nil }
+    guard advice.untried.isEmpty else {
+      return why().map { .view(name: "why", advising($0, at: step, isLimited: false)) }
+    }
+    return try TrialCopy(of: lastSession).prove(advice).map { .view(name: "proof", $0) }
   }
 
   /// The host that ran the last statement, if its session is still open.

@@ -31,6 +31,8 @@ package struct ShellSupport: Sendable {
   package var quotedValueSite: @Sendable (EngineError) -> QuotedValueSite? = { _ in nil }
   /// The number of an error's name, or the reverse, in a family that has both.
   package var otherCode: @Sendable (String) -> String? = { _ in nil }
+  /// Whether `\judge` takes the family's scripts as schema migrations.
+  package var hasMigrations = false
   /// A first statement for the greeting. It works in an empty database.
   package var example = ""
   /// A line that gives empty panes something to show.

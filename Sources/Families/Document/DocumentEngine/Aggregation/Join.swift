@@ -19,6 +19,7 @@ final class Join {
   /// A sparse or descending index on the field alone. It serves only scalars other than null.
   private let scalarIndex: IndexDefinition?
   private var lookupCount = 0
+  private lazy var reads = parser.context.reads.entry(for: namespace, field: foreign.text)
   private var encoder = KeyEncoder()
   /// Reusable buffers for building output documents.
   private var spare = BSONWriter()
@@ -110,6 +111,19 @@ final class Join {
 
   /// Calls `visit` for each foreign document that matches the key in `encoder`.
   private func visitMatches(_ visit: (UnsafeRawPointer) -> Void) throws(EngineError) {
+    var matchCount = 0
+    try findMatches {
+      matchCount += 1
+      visit($0)
+    }
+    guard let collection else { return }
+    let reads = reads
+    reads.isScanned = index == nil && scalarIndex == nil
+    reads.lookupCount += 1
+    reads.settledCount += reads.isScanned ? collection.records.count : 2 * matchCount
+  }
+
+  private func findMatches(_ visit: (UnsafeRawPointer) -> Void) throws(EngineError) {
     lookupCount += 1
     let metered = collection?.itemRecorder == nil ? nil : collection
     metered?.work.lookups += 1

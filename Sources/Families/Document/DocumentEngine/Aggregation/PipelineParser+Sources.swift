@@ -68,7 +68,7 @@ extension PipelineParser {
     if let report { (report.filter, report.sort) = (filter, sort) }
     let first = try query.checkingOrder(
       sort, try build(Array(stages[used...]), into: last, report: report))
-    if let command { query.trace(command, filter) }
+    if let command { query.trace(command, filter) } else { context.reads.add(query) }
     return (DocumentStream(try query.producer(), first, results), query)
   }
 

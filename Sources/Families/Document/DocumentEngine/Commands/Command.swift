@@ -91,8 +91,11 @@ struct CommandTrace {
   var collation: Collation?
   /// Whether `explain` chose a plan without running it.
   var isPlanOnly = false
-  /// A pipeline stage whose reads the counters omit.
-  var uncountedStage: String?
+  /// All reads of a query, including those in other collections.
+  var reads: CommandReads?
+  var sort = BSONDocument.empty
+  /// The command that has run the query.
+  var request: (document: BSONDocument, database: String)?
   /// The ``DocumentEngine/aggregationCount`` of an aggregation.
   var aggregationNumber: Int?
 

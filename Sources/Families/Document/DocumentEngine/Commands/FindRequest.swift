@@ -121,13 +121,6 @@ struct AggregateRequest {
   var isWatching: Bool { stages.first?.document?.firstName == "$changeStream" }
 
   var isWriting: Bool { ["$out", "$merge"].contains(stages.last?.document?.firstName) }
-
-  /// The first stage that runs queries of its own.
-  var joinStage: String? {
-    stages.compactMap { $0.document?.firstName }.first {
-      ["$lookup", "$graphLookup", "$unionWith"].contains($0)
-    }
-  }
 }
 
 /// The fields of `count` and `distinct`.

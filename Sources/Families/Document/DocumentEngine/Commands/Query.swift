@@ -61,6 +61,7 @@ struct PreparedQuery {
   let collection: Collection?
   let plan: QueryPlan
   let filter: Filter
+  let sort: BSONDocument
   let test: DocumentTest?
   let counts = ExecutionCounts()
   let context: CommandContext
@@ -74,7 +75,7 @@ struct PreparedQuery {
     options: PlanOptions = PlanOptions()
   ) throws(EngineError) {
     self.collection = collection
-    self.context = context
+    (self.context, self.sort) = (context, sort)
     isHinted = hint != nil
     isNaturalOrder = !sort.isEmpty && sort["$natural"] != nil
     filter = try FilterParser(context, scope.parser, scope: scope.scope).parse(
@@ -159,6 +160,9 @@ struct PreparedQuery {
     command.trace.collectionCount = collection?.records.count ?? 0
     command.trace.plan = plan
     command.trace.counts = counts
+    context.reads.own = counts
+    (command.trace.reads, command.trace.sort) = (context.reads, sort)
+    command.trace.request = (command.document, command.database)
     command.trace.missingCollection = collection == nil ? command[command.name]?.text : nil
     command.trace.isHinted = isHinted
     command.trace.isNaturalOrder = isNaturalOrder

@@ -161,7 +161,6 @@ enum ReadCommands {
       let stream = try ChangeStream(request.stages, parser, command)
       return try command.reply(stream, namespace, batchSize: request.batchSize)
     }
-    command.trace.uncountedStage = request.joinStage
     let aggregation = LastAggregation(request, command)
     let (stream, query) = try parser.prepare(request.stages, command)
     // A router's documents are gathered for one command, and cannot be read again.

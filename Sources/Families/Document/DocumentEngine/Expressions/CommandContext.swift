@@ -43,6 +43,7 @@ final class CommandContext {
   /// True inside ``parsingStoredDefinition(_:)``.
   private(set) var parsesStoredDefinition = false
   private(set) lazy var joinTables = JoinTableCache()
+  private(set) lazy var reads = CommandReads()
   /// The bytes counted by ``spend(bytes:)`` since the last poll.
   private var spentBytes = 0
   /// A cache of compiled JavaScript functions, keyed by source text.

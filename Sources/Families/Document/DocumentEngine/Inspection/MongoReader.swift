@@ -92,10 +92,22 @@ extension PlanViewModel {
     let words =
       model.index.map { "the planner chooses the index \($0)" }
       ?? (model.stages.last == "COLLSCAN"
-        ? "no index is used, so the query scans the collection" : nil)
+        ? "no index is used, so the query scans the collection" + untriedFields(planner) : nil)
     return ServerReading(
       model, gaps: ["the numbers of keys and documents read, which need explain('executionStats')"],
       conclusion: words ?? "the plan begins with the stage \(model.stages.last ?? "")")
+  }
+
+  /// No index is tried on a server, so this only names the fields that the filter tests.
+  private static func untriedFields(_ planner: BSONDocument) -> String {
+    func paths(in filter: BSONDocument) -> [String] {
+      filter.flatMap { field in
+        field.name.hasPrefix("$")
+          ? (field.value.array ?? []).compactMap(\.document).flatMap(paths) : [field.name]
+      }
+    }
+    let tested = Set(paths(in: planner["parsedQuery"]?.document ?? [:])).sorted()
+    return tested.isEmpty ? "" : "; an index on \(tested.inProse) may help (not tried)"
   }
 
   /// A plan's stages along its first inputs.
@@ -120,5 +132,6 @@ extension PlanViewModel {
     }
     (isCovered, isSorted) = (stages.contains("PROJECTION_COVERED"), stages.contains("SORT"))
     (keysExamined, documentsExamined, returned, isPlanOnly) = (0, 0, 0, true)
+    joins = []
   }
 }

@@ -2,6 +2,23 @@ import EngineAPI
 
 /// `\view doc.plan` and `\why`: the plan of a query, and what it read.
 struct PlanViewModel: ViewModel {
+  /// The reads of a stage such as `$lookup` in one collection.
+  struct Join: Equatable, Sendable {
+    var collection: String
+    var field: String?
+    var lookupCount: Int
+    /// The keys and documents that MongoDB would examine.
+    var readCount: Int
+    var isScanned: Bool
+
+    var sentence: String {
+      "\(counted(lookupCount, "lookup")) in \(collection) examined "
+        + (isScanned
+          ? counted(readCount, "document") + ", because no index serves \(field ?? "their query")"
+          : "\(readCount) keys and documents")
+    }
+  }
+
   var namespace: String
   var command: String
   var filter: String
@@ -22,7 +39,7 @@ struct PlanViewModel: ViewModel {
   /// Why nothing matched, and why an index was not used. Computed only for `\why`.
   var emptyReason: String?
   var indexReason: String?
-  var uncountedStage: String?
+  var joins: [Join]
   var hasUpserted = false
   /// The stages of an aggregation. Computed only for `\why`.
   var pipeline: PipelineViewModel?
@@ -48,7 +65,11 @@ struct PlanViewModel: ViewModel {
     isCovered = trace.scan?.isCovered ?? false
     isSorted = stages.contains("SORT")
     isPlanOnly = trace.isPlanOnly
-    uncountedStage = trace.uncountedStage
+    joins = (trace.reads?.joined ?? []).map {
+      Join(
+        collection: $0.namespace.collection, field: $0.field, lookupCount: $0.lookupCount,
+        readCount: $0.readCount, isScanned: $0.isScanned)
+    }
   }
 
   init(_ trace: CommandTrace, diagnosingIn catalog: Catalog) {
@@ -100,15 +121,19 @@ struct PlanViewModel: ViewModel {
           [
             .text("\(command) \(Excerpt.of(filter))"), .tree(tree),
           ] + (collectionCount == nil ? [] : [.bars(bars)])
+            + joins.filter { $0 != largestJoin }.map { .text($0.sentence) }
             + (rejected.isEmpty
               ? [] : [.text("rejected plans  " + rejected.joined(separator: "  "))])),
         claim: claim))
   }
 
-  var claim: Claim? {
-    guard let uncountedStage, returned > 0, let words = scanClaim?.words else { return scanClaim }
-    return Claim("\(words); the reads of \(uncountedStage) are not counted", .observation)
+  /// The join that has read the most, if that is more than the query itself.
+  private var largestJoin: Join? {
+    joins.filter { $0.readCount > keysExamined + documentsExamined }
+      .max { $0.readCount < $1.readCount }
   }
+
+  var claim: Claim? { largestJoin.map { Claim($0.sentence, .observation) } ?? scanClaim }
 
   private var scanClaim: Claim? {
     if hasUpserted {

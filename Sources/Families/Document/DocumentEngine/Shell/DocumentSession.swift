@@ -5,7 +5,7 @@ import JavaScript
 ///
 ///     use shop ─► ShellCommand ─┐
 ///     db.a.find() ─► Realm.run ─┴─► value ─► Outcome: documents, value, or lines
-final class DocumentSession: Session {
+final class DocumentSession: Session, IndexSearchSupport {
   let name: String
   let engine: DocumentEngine
   let shell: Shell
@@ -177,6 +177,10 @@ final class DocumentSession: Session {
   }
 
   func why() -> (any ViewModel)? { engine.why(explainedClient ?? shell.connection.client) }
+
+  func indexSearch() -> IndexSearch? {
+    DocumentIndexTrial.search(for: explainedClient ?? shell.connection.client, engine)
+  }
 }
 
 extension Outcome {

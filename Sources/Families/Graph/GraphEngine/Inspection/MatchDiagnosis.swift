@@ -208,6 +208,29 @@ struct MatchDiagnosis {
     return nil
   }
 
+  /// The labels and properties of the nodes that the query tests or sorts by.
+  var searchedProperties: [(label: String, key: String)] {
+    var found: [(label: String, key: String)] = []
+    for clauses in parts.flatMap(Self.withSubqueries) {
+      let order = clauses.flatMap { clause -> [Expression] in
+        guard case .project(let projection) = clause, projection.limit != nil else { return [] }
+        return projection.order.prefix(1).map(\.expression)
+      }
+      for match in Self.matches(in: clauses) + Self.merges(in: clauses) {
+        for node in match.patterns.flatMap(Self.nodes) {
+          let later = node.variable.map { Self.projectedConditions(on: $0, in: clauses) } ?? []
+          for label in node.labels?.required ?? [] {
+            for key in Self.testedKeys(of: node, match, later + order)
+            where !found.contains(where: { $0 == (label, key) }) {
+              found.append((label, key))
+            }
+          }
+        }
+      }
+    }
+    return found
+  }
+
   /// The clauses, and those of each subquery in them.
   private static func withSubqueries(_ clauses: [Clause]) -> [[Clause]] {
     func queries(in expression: Expression) -> [Query] {

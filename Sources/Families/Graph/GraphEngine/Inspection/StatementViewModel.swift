@@ -33,7 +33,7 @@ struct StatementViewModel: ViewModel {
   }
 }
 
-extension GraphSession {
+extension GraphSession: IndexSearchSupport {
   private func explanation(of error: EngineError) -> String {
     var text = "the statement failed with \(error.code)"
     if last?.wasInTransaction == true, transaction == nil {
@@ -68,6 +68,18 @@ extension GraphSession {
     return viewModel.with(context.work).lines
   }
 
+  /// Nil unless the statement is a query that is short enough to analyze.
+  func parsed(_ last: LastStatement) -> (Query, GraphStatement.Mode)? {
+    let meter = StackMeter(sizeBytes: database.environment.stackSizeBytes)
+    guard last.text.count <= PlanCache.textSizeBytesMax,
+      var parser = try? CypherParser(last.text, meter),
+      case .query(let query, let mode)? = try? parser.statement()
+    else { return nil }
+    return (query, mode)
+  }
+
+  func indexSearch() -> IndexSearch? { GraphIndexTrial.search(for: self) }
+
   func why() -> (any ViewModel)? {
     guard let last else { return nil }
     guard var plan = last.plan else {
@@ -79,11 +91,7 @@ extension GraphSession {
       return StatementViewModel(
         statement: Excerpt.line(of: last.text[...], lengthMax: 300), conclusion: conclusion)
     }
-    let meter = StackMeter(sizeBytes: database.environment.stackSizeBytes)
-    guard last.text.count <= PlanCache.textSizeBytesMax,
-      var parser = try? CypherParser(last.text, meter),
-      case .query(let query, _)? = try? parser.statement()
-    else { return plan }
+    guard let (query, _) = parsed(last) else { return plan }
     let diagnosis = MatchDiagnosis(query, last.parameters, database.store)
     // Diagnose the query only if the graph has not changed since it ran.
     if last.storeVersion == database.store.version,

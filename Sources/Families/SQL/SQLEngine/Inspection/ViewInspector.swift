@@ -32,6 +32,12 @@ struct ViewInspector: Inspector {
     RefusalViewModel(session)
   }
 
+  func indexSearch(_ session: SQLSession) -> IndexSearch? {
+    session.database.statistics.inspecting { SQLIndexTrial.search(for: session) }
+  }
+
+  func beginRehearsal(_ session: SQLSession) -> any MigrationRehearsal { SQLRehearsal(session) }
+
   func listing(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
     throws(EngineError) -> Outcome?
   {

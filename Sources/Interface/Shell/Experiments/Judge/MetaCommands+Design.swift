@@ -25,12 +25,16 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "judge", group: .scripts, inLesson: .observation, syntax: "FILE [SEED]",
-      summary: "test and measure your operations under a workload",
+      summary: "rehearse a schema migration, or test your operations under a workload",
       details: [
-        "The workload calls each \\operation on a copy of your databases and injects faults. The "
-          + "report compares the cost per call with a par, and gives a verdict on each "
-          + "requirement. If one is violated, a script exits with status 4. A pass lists what was "
-          + "not tested.",
+        "A script in a database's language, such as `0042.sql`, is a migration. It runs on a copy, "
+          + "and the report lists each statement's locks and work. If an existing table is "
+          + "scanned or rewritten under a lock that blocks reads or writes, the report gives a "
+          + "safer way, and a script exits with status 4. The tables may be empty.",
+        "Any other FILE is a workload. It calls each \\operation on a copy of your databases and "
+          + "injects faults. The report compares the cost per call with a par, and gives a verdict "
+          + "on each requirement. If one is violated, a script exits with status 4. A pass lists "
+          + "what was not tested.",
         "Concurrent calls run in many orders. They can overlap inside sql and doc statements, and "
           + "on a ring. A call is repeated after a serialization failure, a deadlock or a write "
           + "conflict. A race that Loupe cannot overlap gets a `?` and status 1.",
@@ -50,9 +54,11 @@ extension MetaCommand {
         context throws(EngineError) in
         let script = try context.requireConsole().script
         let bytes = try context.files.contents(of: path, context.workbench.budget)
-        let workload = try DesignWorkload(
-          parsing: String(fileContents: bytes, path: path), path: path
-        ) {
+        let text = try String(fileContents: bytes, path: path)
+        if let migration = try MigrationJudge(path, on: context.workbench) {
+          return try migration.run(text, in: script)
+        }
+        let workload = try DesignWorkload(parsing: text, path: path) {
           line, family in
           guard !script.variables.isEmpty,
             let index = context.workbench.families.index(named: family),

@@ -19,6 +19,8 @@ struct ExplainCommand {
     if let meter {
       WorkMemory(plan, meter, session).prepare()
       try plan.write?.check(in: session)
+      session.plannedPasses.note(plan.node, plan.subplans)
+      session.indirectWork.clock = time
       let stream = try plan.node.open(context)
       while let batch = try stream.next() {
         rowCount += batch.count
@@ -30,9 +32,11 @@ struct ExplainCommand {
     session.engine.lastPlanned = session.number
     session.recorder.last.hasPlan = true
     session.recorder.lastPlan = LastPlan(
-      plan: plan, meter: meter, rowCount: rowCount, work: context.work,
+      plan: plan, meter: meter, rowCount: rowCount,
+      work: context.work + exchange(&session.indirectWork.counts, with: WorkCounts()),
       nanoseconds: Int64(ended - planned), step: session.recorder.last.step, isExplained: true,
-      pageCount: session.bufferUsage.accessCount - context.earlierPageCount)
+      pageCount: session.bufferUsage.accessCount - context.earlierPageCount,
+      parts: session.indirectWork.parts, parameters: parameters)
     var tree = PlanTreeBuilder(plan, session, meter: meter, isVerbose: options.isVerbose).tree()
     if options.showsLog {
       tree.details += Self.logDetails(session.database.log.model.usage - logBefore)
@@ -42,7 +46,10 @@ struct ExplainCommand {
       ExplainSummary(
         planningNanoseconds: planned - start,
         executionNanoseconds: options.analyzes ? ended - planned : nil,
-        settings: options.showsSettings ? changedPlannerSettings : nil))
+        settings: options.showsSettings ? changedPlannerSettings : nil,
+        triggers: session.indirectWork.parts.filter { $0.kind != .function }.map {
+          ($0, session.catalog.relation($0.table)?.name ?? "")
+        }))
   }
 
   /// Plans the statement being explained and returns the plan with its parameter values.
@@ -130,6 +137,8 @@ struct ExplainSummary {
   var executionNanoseconds: UInt64?
   /// The changed settings, or nil without the SETTINGS option.
   var settings: [(name: String, value: String)]?
+  /// The foreign keys and triggers that have fired, with their tables.
+  var triggers: [(part: IndirectWork.Part, table: String)] = []
 
   func lines(_ options: ExplainOptions) -> [String] {
     var lines: [String] = []
@@ -137,9 +146,18 @@ struct ExplainSummary {
       lines.append(
         "Settings: " + settings.map { "\($0.name) = '\($0.value)'" }.joined(separator: ", "))
     }
-    guard options.showsSummary else { return lines }
-    lines.append("Planning Time: \(PlanText.milliseconds(Double(planningNanoseconds))) ms")
-    if let executionNanoseconds {
+    if options.showsSummary {
+      lines.append("Planning Time: \(PlanText.milliseconds(Double(planningNanoseconds))) ms")
+    }
+    let namesTables = triggers.contains { $0.table != triggers[0].table }
+    for (part, table) in triggers {
+      let time = "time=\(PlanText.milliseconds(Double(part.nanoseconds))) "
+      lines.append(
+        "Trigger \(part.kind == .foreignKey ? "for constraint " : "")\(part.name)"
+          + "\(namesTables ? " on \(table)" : ""): \(options.showsTiming ? time : "")"
+          + "calls=\(part.callCount)")
+    }
+    if options.showsSummary, let executionNanoseconds {
       lines.append("Execution Time: \(PlanText.milliseconds(Double(executionNanoseconds))) ms")
     }
     return lines
@@ -150,9 +168,20 @@ struct ExplainSummary {
     if let settings, !settings.isEmpty {
       members.append(("Settings", .group(settings.map { ($0.name, .text($0.value)) })))
     }
-    guard options.showsSummary else { return members }
-    members.append(("Planning Time", .number(PlanText.milliseconds(Double(planningNanoseconds)))))
-    if let executionNanoseconds {
+    if options.showsSummary {
+      members.append(("Planning Time", .number(PlanText.milliseconds(Double(planningNanoseconds)))))
+    }
+    let fired = triggers.map { part, table -> StructuredText in
+      let time = StructuredText.number(PlanText.milliseconds(Double(part.nanoseconds)))
+      let name = part.kind == .foreignKey ? "Constraint Name" : "Trigger Name"
+      return .group(
+        [(name, .text(part.name)), ("Relation", .text(table))]
+          + (options.showsTiming ? [("Time", time)] : []) + [
+            ("Calls", .number("\(part.callCount)"))
+          ])
+    }
+    if !fired.isEmpty { members.append(("Triggers", .list(fired))) }
+    if options.showsSummary, let executionNanoseconds {
       members.append(
         ("Execution Time", .number(PlanText.milliseconds(Double(executionNanoseconds)))))
     }

@@ -16,6 +16,8 @@ struct ExpressionText {
   var unqualifiedAlias: String?
   /// True in an aggregate node, whose own aggregate calls are printed without parentheses.
   var isInAggregateNode = false
+  /// Whether to leave out the casts of strings and of varchar to text, as a user would.
+  var omitsTextCasts = false
   var nameOfSubplan: SubplanName = { _ in "(SubPlan)" }
   /// The recursion depth, which guards against cyclic column definitions in a malformed plan.
   private var depth = 0
@@ -172,6 +174,7 @@ struct ExpressionText {
   }
 
   private func cast(_ operand: BoundExpression, _ type: SQLType) -> String {
+    if omitsTextCasts, type == .text, operand.type.id == .varchar { return text(operand) }
     // Fold a cast of a constant and print the resulting value.
     if operand.isFixed, constants([operand]) != nil,
       let value = try? session.evaluate(.cast(operand, to: type, isExplicit: true))
@@ -222,7 +225,8 @@ struct ExpressionText {
     case .numeric where isNumber && text.utf8.contains(0x2E) && type.modifier < 0: return text
     default:
       let quoted = text.split(separator: "'", omittingEmptySubsequences: false)
-      return "'\(quoted.joined(separator: "''"))'::\(name(of: type))"
+      let isPlain = omitsTextCasts && (type.id == .text || type.id == .unknown)
+      return "'\(quoted.joined(separator: "''"))'" + (isPlain ? "" : "::\(name(of: type))")
     }
   }
 }

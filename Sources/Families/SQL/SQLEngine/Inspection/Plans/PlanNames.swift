@@ -14,6 +14,9 @@ struct PlanNames {
   /// The plan's single alias; nil unless there is exactly one.
   var onlyAlias: String? { used.count == 1 ? used.first : nil }
 
+  /// For expressions outside a plan.
+  init() {}
+
   init(_ plan: StatementPlan) {
     var aliases: Set<String> = []
     for case .table(let alias, _) in plan.columnOrigins.values { aliases.insert(alias) }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Explains a plan's choices: indexes, join methods, join order, sorting and hashing.
 ///
@@ -7,10 +8,13 @@ struct PlanReasons {
   let last: LastPlan
   let session: SQLSession
   let planner: Planner
+  private let plan: PlanConditions
+  private let differences: PlannerDifferences
 
   init(_ last: LastPlan, _ session: SQLSession) {
     self.last = last
     self.session = session
+    (plan, differences) = (PlanConditions(last), PlannerDifferences(last, session))
     planner = session.plainPlanner()
     planner.origins = last.plan.columnSources
   }
@@ -85,8 +89,9 @@ struct PlanReasons {
   private func sentences(for node: PlanNode) -> [String] {
     let detail = node.detail
     switch detail.name {
-    case "Seq Scan": return tableScan(node)
-    case "Index Scan", "Index Only Scan", "Bitmap Heap Scan": return indexScan(node)
+    case "Seq Scan": return tableScan(node) + differences.sentences(for: node)
+    case "Index Scan", "Index Only Scan", "Bitmap Heap Scan":
+      return indexScan(node) + differences.sentences(for: node)
     case _ where detail.join != nil && node.inputs.count == 2: return join(node)
     case "Sort" where detail.isTopN:
       return ["only the first rows are needed, so a top-N sort keeps only those"]
@@ -134,17 +139,35 @@ struct PlanReasons {
     guard let relation = relation(of: node), relation.heap != 0 else { return [] }
     let conditions = node.detail.filter
     let early = earlyStop(of: node, relation)
+    let keys = ScanKeys(node, plan.conditions, session)
+    let joins = keys.map(unindexedJoinKeys) ?? []
     guard !conditions.isEmpty else {
-      return [early ?? "the scan has no filter, so it reads the whole table"]
+      return [early ?? "the scan has no filter, so it reads the whole table"] + joins
     }
     let unused = unusedIndexes(of: node, relation)
-    guard unused.isEmpty else { return unused + (early.map { [$0] } ?? []) }
-    let columns = names(in: conditions, of: node).joined(separator: " or ")
+    guard unused.isEmpty else { return unused + (early.map { [$0] } ?? []) + joins }
+    // An index on a column would not serve an expression of it.
+    let expressions = keys?.compared.filter { $0.hasSuffix(")") } ?? []
+    let columns = (expressions.isEmpty ? names(in: conditions, of: node) : keys?.compared ?? [])
+      .joined(separator: " or ")
     let reason =
       relation.indexes.isEmpty
       ? "the table has no index"
       : columns.isEmpty ? "no index matches the filter" : "there is no index on \(columns)"
-    return early.map { [$0, reason] } ?? ["the scan reads the whole table because \(reason)"]
+    return (early.map { [$0, reason] } ?? ["the scan reads the whole table because \(reason)"])
+      + joins
+  }
+
+  private func unindexedJoinKeys(_ keys: ScanKeys) -> [String] {
+    let pageCount = session.database.heaps[keys.table.heap]?.blockCount ?? 0
+    let indexed = session.searchableIndexes(of: keys.table).compactMap { index in
+      index.keys.first?.attribute.map { Deparser.quoted(keys.table.columns[$0].name) }
+    }
+    let missing = keys.joined.unique.filter { !indexed.contains($0) && !$0.hasSuffix(")") }
+    guard pageCount >= IndexCandidates.scanPageCountMin, !missing.isEmpty else { return [] }
+    return [
+      "there is no index on \(missing.inProse), the join \(agreeing(missing.count, "column"))"
+    ]
   }
 
   /// Describes a scan that did not reach the end of its table, as under a LIMIT or an EXISTS; nil
@@ -228,11 +251,6 @@ struct PlanReasons {
     if !patterns.isEmpty, sentences.count == 1 {
       sentences.append("all matches start with the pattern's prefix, so they form one key range")
     }
-    if detail.index != nil, conditions.contains(where: \.isExpandedRowComparison) {
-      sentences.append(
-        "PostgreSQL can start the scan here only if the condition is written as a row comparison, "
-          + "such as (a, b) > (1, 2); given an OR, it reads and discards the earlier entries")
-    }
     if !detail.filter.isEmpty {
       let rest = names(in: detail.filter, of: node).joined(separator: ", ")
       sentences.append(
@@ -289,13 +307,5 @@ struct PlanReasons {
 
   private func name(_ node: PlanNode) -> String {
     node.detail.target?.alias ?? node.inputs.first.map { name($0) } ?? node.label
-  }
-}
-
-extension BoundExpression {
-  /// Whether an index condition has the form `a > x OR (a = x AND …)`.
-  fileprivate var isExpandedRowComparison: Bool {
-    guard case .or(let arms) = self, arms.count == 2, case .and = arms[1] else { return false }
-    return true
   }
 }

@@ -37,6 +37,8 @@ extension PlanText {
           add("\(title(kind)) \(title(name)) Blocks", number: "\(count)")
         }
       }
+      add("Temp Read Blocks", number: "\(tree.totalTemporaryPageCount)")
+      add("Temp Written Blocks", number: "\(tree.totalTemporaryPageCount)")
     }
     if !tree.children.isEmpty {
       members.append(("Plans", .list(tree.children.map { structured($0, isRoot: false) })))

@@ -68,10 +68,12 @@ struct PlanText {
     }
     if let line = memoryLine(of: tree) { lines.append(line) }
     if options.showsBuffers, options.analyzes, let buffers = tree.actual?.buffers {
-      let parts = buffers.named.compactMap { kind, counts -> String? in
+      var parts = buffers.named.compactMap { kind, counts -> String? in
         let words = counts.named.filter { $0.count > 0 }.map { "\($0.name)=\($0.count)" }
         return words.isEmpty ? nil : ([kind] + words).joined(separator: " ")
       }
+      let spilled = tree.totalTemporaryPageCount
+      if spilled > 0 { parts.append("temp read=\(spilled) written=\(spilled)") }
       if !parts.isEmpty { lines.append("Buffers: " + parts.joined(separator: ", ")) }
     }
     return lines

@@ -122,7 +122,7 @@ final class PlanTreeBuilder {
     let text = expressionText(of: node)
     var scribe = ExplainFormatter(node, detail, folded.filter, text, actual)
     scribe.reading = meter?.reading(of: node)
-    let target = detail.target
+    let (target, spill) = (detail.target, workMemory?.spill(of: node))
     let top = folded.top?.facts ?? node.facts
     return PlanTree(
       name: scribe.name, joinKind: detail.join.map(\.word), strategy: scribe.strategy,
@@ -134,7 +134,7 @@ final class PlanTreeBuilder {
         startCost: top.startCost, cost: max(top.cost, node.facts.cost), rows: top.rows,
         widthBytes: outputs.reduce(0) { $0 + plan.widthBytes(of: $1, session) }),
       actual: actual, details: scribe.details + (workMemory?.details(of: node) ?? []),
-      spill: workMemory?.spill(of: node),
+      spill: spill, temporaryPageCount: workMemory?.temporaryPageCount(of: node, spill) ?? 0,
       outputs: self.outputTexts(for: outputs, of: node),
       conditionText: scribe.conditionText, conditionCount: scribe.conditionCount,
       children: subplans.initial + children + subplans.others)

@@ -42,7 +42,8 @@ extension PlanViewModel {
   {
     let session = try reader.inspection.session(named: arguments.first)
     let lines = try reader.planLines(of: session)
-    let model = PlanViewModel(session: session?.name ?? "main", lines)
+    var model = PlanViewModel(session: session?.name ?? "main", lines)
+    model.untriedScans = try ServerScans(model.nodes, reader).sentences
     guard let root = model.nodes.first else {
       guard !lines.isEmpty else { return ServerReading(model) }
       throw EngineError("view", .unsupported, "this view needs EXPLAIN's text format, with costs")

@@ -40,6 +40,8 @@ struct PlanViewModel: ViewModel {
   var repeatable: String?
   /// Whether a rerun would visit the same pages and row versions, and so report the same counts.
   var isCountedAlike = true
+  /// On a real server, the sequential scans that an index might replace.
+  var untriedScans: [String] = []
 
   /// Executions at least this long are summarized by time rather than by work.
   static let reportedTimeNanosecondsMin: Int64 = 10_000_000
@@ -119,8 +121,8 @@ struct PlanViewModel: ViewModel {
     let table = FigureTable(
       headings, rows: Array(rows), omittedCount: nodes.count - shown.count,
       omittedWhat: "nodes below")
-    return panel(
-      facts, spillNotes.isEmpty ? .table(table) : .stack([.table(table), .notes(spillNotes)]))
+    let notes = spillNotes + untriedNotes
+    return panel(facts, notes.isEmpty ? .table(table) : .stack([.table(table), .notes(notes)]))
   }
 
   private var facts: [String] {
@@ -134,6 +136,14 @@ struct PlanViewModel: ViewModel {
       facts.append("\(Math.format(Double(run.nanoseconds) / 1e6, decimals: 2)) ms")
     }
     return facts
+  }
+
+  private var untriedNotes: [FigureNote] {
+    guard !untriedScans.isEmpty else { return [] }
+    let text =
+      "An index may help: \(untriedScans.joined(separator: "; ")). Loupe creates nothing on a "
+      + "server. Load a dump, and \\why measures indexes on it."
+    return [FigureNote("not tried", FigureText(text, .warning))]
   }
 
   private var spillNotes: [FigureNote] {

@@ -19,6 +19,8 @@ struct SlowViewModel: ViewModel {
     var maxWork: Int
     /// The EXPLAIN output for the slowest execution.
     var plan: [String]
+    /// That execution's work that the plan does not show.
+    var otherWork: [String]
   }
 
   var statements: [Statement]
@@ -41,7 +43,8 @@ struct SlowViewModel: ViewModel {
         meanMilliseconds: Double(entry.totalNanoseconds) / 1e6 / Double(max(1, entry.callCount)),
         maxMilliseconds: Double(entry.maxNanoseconds) / 1e6, totalWork: entry.totalWork,
         maxWork: entry.maxWork,
-        plan: entry.plan.map { PlanText(options: options).lines(of: $0) } ?? [])
+        plan: entry.plan.map { PlanText(options: options).lines(of: $0) } ?? [],
+        otherWork: Self.otherWork(of: entry))
     }
     let session = engine.sessions.first { $0.number == engine.lastPlanned } ?? engine.sessions.first
     limits = ["log_min_duration_statement", "log_min_statement_work"].map { name in
@@ -55,6 +58,13 @@ struct SlowViewModel: ViewModel {
         hint: "\\view sql.slow lists the statements with their numbers.")
     }
     chosen = number
+  }
+
+  private static func otherWork(of entry: SlowStatements.Entry) -> [String] {
+    let spilled = entry.plan?.totalTemporaryPageCount ?? 0
+    return entry.parts.map { "\($0.label) read \(counted($0.pageCount, "page"))" }
+      + entry.passes.map { "the statement \($0.clause)" }
+      + (spilled > 0 ? ["PostgreSQL would write \(counted(spilled, "temporary page"))"] : [])
   }
 
   func figure() -> Figure {
@@ -115,6 +125,8 @@ struct SlowViewModel: ViewModel {
       .text(statement.text),
       .text("\(calls) · \(counted(statement.rowCount, "row")) · \(work) · \(times)"),
     ]
+    parts += statement.otherWork.map { .text($0) }
+    guard !statement.plan.isEmpty else { return .stack(parts) }
     let rows = statement.plan.prefix(Self.planLinesMax).map { FigureTable.Row([$0]) }
     parts.append(
       .table(

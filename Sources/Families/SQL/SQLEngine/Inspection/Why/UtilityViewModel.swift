@@ -21,6 +21,12 @@ struct UtilityViewModel: ViewModel {
     case other
   }
 
+  /// A scan or rewrite of a table.
+  struct Pass: Equatable, Sendable {
+    var work: TablePass
+    var pageCount: Int
+  }
+
   var session: String
   var statement: String
   /// The transaction's label, such as `T7`; empty if there was no transaction.
@@ -28,6 +34,11 @@ struct UtilityViewModel: ViewModel {
   var effect: Effect
   var changes: [UtilityResult.Change]
   var changeCount: Int
+  /// The locks that the transaction held on existing tables when the statement ended.
+  var locks: [TableLock]
+  var passes: [Pass]
+  /// The foreign keys, triggers and functions that have read pages.
+  var parts: [IndirectWork.Part]
   /// The statement text, if it can be rerun from the previous state.
   var repeatable: String?
 
@@ -39,6 +50,11 @@ struct UtilityViewModel: ViewModel {
     transaction = (result.before?.id ?? session.transaction?.id).map { "T\($0)" } ?? ""
     changes = result.changes
     changeCount = result.changeCount
+    locks = session.recorder.tableEffects?.locks ?? []
+    passes =
+      session.recorder.tableEffects?.passes.map { Pass(work: $0.report, pageCount: $0.pageCount) }
+      ?? []
+    parts = session.recorder.indirectWork.parts.filter { $0.pageCount > 0 }
     repeatable = session.recorder.last.repeatableText(in: session.engine)
     effect = Self.effect(of: result, session)
   }
@@ -112,7 +128,12 @@ struct UtilityViewModel: ViewModel {
       lines.append("… \(counted(changeCount - changes.count, "more change"))")
     }
     let isDefinition = ["CREATE", "ALTER", "DROP"].contains { statement.uppercased().hasPrefix($0) }
-    if isDefinition, changeCount == 0 { lines.append("● the catalog did not change") }
+    if isDefinition, changeCount == 0, passes.isEmpty {
+      lines.append("● the catalog did not change")
+    }
+    lines += locks.map { "● \($0.mode) lock on \($0.table), which blocks \($0.blocked.rawValue)" }
+    lines += passes.map { "● \($0.work.clause): \(counted($0.pageCount, "page"))" }
+    lines += parts.map { "● \($0.label) read \(counted($0.pageCount, "page"))" }
     if lines.isEmpty { lines = ["The statement has no query plan."] }
     return .panel(
       Figure.Panel(
@@ -121,6 +142,24 @@ struct UtilityViewModel: ViewModel {
   }
 
   var claim: Claim? {
+    let blocked = passes.filter { !$0.work.locks.isEmpty }.max { $0.pageCount < $1.pageCount }?.work
+    if let blocked, let lock = blocked.obstructingLock {
+      return Claim(
+        "the statement \(blocked.clause) while it blocks \(lock.blocked.rawValue) of "
+          + "\(lock.table), for a time that grows with the table", .observation)
+    }
+    if let effectClaim { return effectClaim }
+    guard let lock = locks.first(where: \.isBlocking) else {
+      return passes.first.map {
+        Claim("the statement \($0.work.clause) without blocking reads or writes", .observation)
+      }
+    }
+    return Claim(
+      "the statement changed only the catalog, but \(lock.blocked.rawValue) of \(lock.table) "
+        + "wait for its lock until the transaction ends", .observation)
+  }
+
+  private var effectClaim: Claim? {
     switch effect {
     case .begun(let isolation, let keepsView): beginClaim(isolation, keepsView)
     case .alreadyOpen:

@@ -29,20 +29,14 @@ struct WhyViewModel: ViewModel {
   /// The worst row estimate and its likely cause.
   var misestimate: Misestimate?
   var spared: IndexSavings?
-  var missing: MissingIndex?
+  /// Where the pages went, if the statement is costly and one scan does not explain that.
+  var shares: [WorkShare] = []
+  /// The pages that PostgreSQL would write to temporary files.
+  var temporaryPageCount: Int
   /// The statement text, if it can be rerun from the previous state.
   var repeatable: String?
   /// Whether a rerun in a copy of the engine would read the same pages and row versions.
   var isCountedAlike: Bool
-
-  /// A missing index that would save a single-table query most of its work.
-  struct MissingIndex: Equatable, Sendable {
-    /// The table and column, as in CREATE INDEX: `public.orders (customer)`.
-    var keys: String
-    var column: String
-    /// The number of row versions that a lookup in the index would read.
-    var versionCount: Int
-  }
 
   /// The work that an index saved a single-table query.
   struct IndexSavings: Equatable, Sendable {
@@ -66,7 +60,11 @@ struct WhyViewModel: ViewModel {
     omittedCount = reasons.count - steps.count
     misestimate = Misestimate(tree, session)
     spared = Self.indexSavings(last, session)
-    missing = Self.onlyScan(last).flatMap { PlanReasons(last, session).missingIndex(for: $0) }
+    temporaryPageCount = tree.totalTemporaryPageCount
+    if pageCount + 2 * temporaryPageCount >= LastPlan.costlyPageCountMin {
+      shares = WorkShare.all(of: last, tree, session)
+      if shares.count == 1, last.parts.isEmpty, misestimate == nil { shares = [] }
+    }
     if last.step == session.recorder.last.step {
       repeatable = session.recorder.last.repeatableText(in: session.engine)
     }
@@ -103,7 +101,7 @@ struct WhyViewModel: ViewModel {
   }
 
   private static func indexSavings(_ last: LastPlan, _ session: SQLSession) -> IndexSavings? {
-    guard let node = onlyScan(last), node.detail.name != "Seq Scan",
+    guard let node = onlyScan(last), node.detail.name != "Seq Scan", last.parts.isEmpty,
       let relation = node.detail.target?.relation.flatMap({ session.catalog.relation($0) }),
       let heap = session.database.heaps[relation.heap], last.work.versions < heap.versionCount,
       let index = node.detail.index?.name ?? node.inputs.first?.detail.index?.name
@@ -160,6 +158,16 @@ struct WhyViewModel: ViewModel {
     if omittedCount > 0 {
       parts.append(.text("… \(counted(omittedCount, "more node")): \\view sql.plan"))
     }
+    if shares.count > 1 {
+      let rows = shares.prefix(Self.stepsShownMax).map {
+        FigureTable.Row([$0.label, "\($0.pageCount)"])
+      }
+      let table = FigureTable(
+        [.init("part"), .init("pages", alignsRight: true)], rows: rows,
+        omittedCount: shares.count - rows.count, omittedWhat: "smaller parts")
+      parts.append(.table(table))
+    }
+    if let misestimate, !shares.isEmpty { parts.append(.text("● \(misestimate.sentence)")) }
     if !evidence.isEmpty { parts += (["● rows after each condition"] + evidence).map { .text($0) } }
     if let emptyingClause {
       parts += [.text("● clause by clause (\\view sql.steps)"), .text(emptyingClause)]
@@ -179,15 +187,9 @@ struct WhyViewModel: ViewModel {
         .rule(source: "PostgreSQL 15, EXPLAIN"))
     }
     if let emptiness { return claim(emptiness, [], expectation("rowCount", 0)) }
+    if let largest = shares.first { return claim(about: largest) }
     if let misestimate {
       return claim(misestimate.sentence, [], expectation("rowCount", rowCount))
-    }
-    if let missing {
-      return claim(
-        "with an index on \(missing.column), the query would read "
-          + "\(counted(missing.versionCount, "row version")) instead of \(work.versions)",
-        [.run("CREATE INDEX ON \(missing.keys)", in: session)],
-        expectation("work.versions", missing.versionCount))
     }
     guard let spared else { return pageClaim }
     let switches = ["indexscan = off", "indexonlyscan = off", "bitmapscan = off", "seqscan = on"]
@@ -198,6 +200,17 @@ struct WhyViewModel: ViewModel {
       switches.map { .run("SET enable_\($0)", in: session) },
       expectation("work.versions", spared.versionCount),
       expectation("pageCount", spared.pageCount))
+  }
+
+  private func claim(about share: WorkShare) -> Claim {
+    let total = pageCount + 2 * temporaryPageCount
+    let words =
+      "\(share.label) accounts for "
+      + (share.pageCount < total ? "\(share.pageCount) of the" : "all")
+      + " \(counted(total, "page"))" + (share.cause.map { ": \($0)" } ?? "")
+    // A copy's indexes lack dead entries, so they can lead to fewer pages.
+    guard isCountedAlike else { return Claim(words, .observation) }
+    return claim(words, [], expectation("work.versions", work.versions))
   }
 
   private var pageClaim: Claim {

@@ -10,6 +10,11 @@ protocol RunContext: PlanningContext {
   /// A referential action runs as the table's owner.
   var security: SecurityContext { get set }
   var bufferUsage: BufferUsage { get }
+  var indirectWork: IndirectWork { get }
+  /// Whether anything uses ``notePass(over:_:)``.
+  var recordsPasses: Bool { get }
+  /// Records that the statement reads or rewrites a whole table, even if that is empty.
+  func notePass(over table: ObjectID, _ reason: PassReason)
 
   // MARK: - Locks
 
@@ -50,6 +55,8 @@ protocol RoutineCaller: AnyObject {
 
 extension RunContext {
   var triggers: TriggerCompiler { TriggerCompiler(session: self) }
+
+  var plannedPasses: PlannedPasses { PlannedPasses(session: self) }
 
   var converter: AssignmentConverter { AssignmentConverter(session: self) }
 }

@@ -48,7 +48,9 @@ final class CompiledTrigger {
     var call = template
     (call.values[0], call.values[1]) = (record(event.new), record(event.old))
     call.values[2] = .text(event.operation.rawValue)
-    return try session.routineCalls.fire(routine, call, tables)
+    return try session.indirectWork.measure(
+      .trigger, definition.id, named: definition.name, on: event.relation, session
+    ) { () throws(EngineError) in try session.routineCalls.fire(routine, call, tables) }
   }
 
   var isRule: Bool { definition.rule != nil }

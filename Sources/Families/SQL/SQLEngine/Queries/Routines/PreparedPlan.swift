@@ -15,6 +15,8 @@ final class PreparedPlan: ReusablePlan {
   /// The relations, functions and sequences that the statement references.
   let referencedObjects: Set<ObjectID>
   let node: PlanNode
+  let subplans: [SubplanNode]
+  let columnOrigins: [ColumnID: ColumnOrigin]
   /// The index of each column among the node's outputs.
   let outputPositions: [Int]
   let cursorStrategy: CursorStrategy
@@ -26,7 +28,7 @@ final class PreparedPlan: ReusablePlan {
     assert(source.context.fits(planner.session), "a statement is planned where it was bound")
     let node = try planner.plan(bound.plan)
 
-    self.node = node
+    (self.node, subplans, columnOrigins) = (node, planner.subplans, planner.columnOrigins)
     outputPositions = try node.positions(of: bound.columns)
     self.statement = statement
     columns = bound.columns
@@ -88,7 +90,8 @@ final class PreparedPlan: ReusablePlan {
   func context(_ parameters: [SQLValue], _ session: any RunContext, _ visibility: Visibility)
     -> ExecutionContext
   {
-    ExecutionContext(session: session, visibility: visibility, parameters: parameters)
+    session.plannedPasses.note(node, subplans)
+    return ExecutionContext(session: session, visibility: visibility, parameters: parameters)
   }
 
   /// Iterates over the rows of one execution.
@@ -107,7 +110,10 @@ final class PreparedPlan: ReusablePlan {
       self.context = context
     }
 
-    deinit { context.keptCommonTables.close() }
+    deinit {
+      context.keptCommonTables.close()
+      context.session.indirectWork.add(plan, context)
+    }
 
     var columns: [PlanColumn] { plan.columns }
 

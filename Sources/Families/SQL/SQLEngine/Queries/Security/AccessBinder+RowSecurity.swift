@@ -24,12 +24,9 @@ extension AccessBinder {
     _ relation: Relation, _ commands: [PolicyStatement.Command], over row: SourceTable,
     isCheck: Bool
   ) throws(EngineError) -> BoundExpression? {
-    guard !skipsPrivilegeChecks, relation.kind == .table,
-      let rules = session.privileges.accessRules(of: relation.id), rules.hasRowSecurity,
-      let role = session.roles.role(role), !role.has(.bypassrls)
+    guard !skipsPrivilegeChecks, session.privileges.appliesRowSecurity(to: relation, as: role)
     else { return nil }
-    let held = session.roles.rolesHeld(by: role.id)
-    if held.contains(rules.owner), !rules.isRowSecurityForced { return nil }
+    let held = session.roles.rolesHeld(by: role)
     if session.setting("row_security") == "off" {
       throw .sql(
         .insufficientPrivilege,
@@ -132,6 +129,15 @@ extension AccessBinder {
       }
       return checks
     }
+  }
+}
+
+extension AccessControl {
+  func appliesRowSecurity(to relation: Relation, as role: ObjectID) -> Bool {
+    guard relation.kind == .table, let rules = accessRules(of: relation.id), rules.hasRowSecurity,
+      session.roles.role(role)?.has(.bypassrls) == false
+    else { return false }
+    return rules.isRowSecurityForced || !session.roles.rolesHeld(by: role).contains(rules.owner)
   }
 }
 

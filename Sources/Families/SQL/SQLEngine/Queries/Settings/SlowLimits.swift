@@ -15,8 +15,8 @@ struct SlowLimits: Equatable {
     workMin = work < 0 ? nil : work
   }
 
-  func isMet(work: WorkCounts, nanoseconds: Int64) -> Bool {
-    if let workMin, work.units >= workMin { return true }
+  func isMet(units: Int, nanoseconds: Int64) -> Bool {
+    if let workMin, units >= workMin { return true }
     return nanosecondsMin.map { nanoseconds >= $0 } ?? false
   }
 }

@@ -156,6 +156,7 @@ struct DomainCommands {
               + "\"\(relation.name).\(column.name)\" uses it")
         }
         try session.lock(relation.id, .share)
+        session.notePass(over: relation.id, .constraints)
         let binder = Binder(session: session, firstColumn: 1)
         let rows = try session.collect(
           .scan(

@@ -45,6 +45,11 @@ struct DropCommand {
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
     let targets = try plan(parts, isCascade: isCascade).targets.map(\.part)
+    // A cascade locks each table that it drops, or from which it drops a part.
+    for target in targets where isCascade {
+      let id = session.catalog.index(target.object)?.relation ?? target.object
+      if session.catalog.relation(id) != nil { try session.lock(id, .accessExclusive) }
+    }
     let fields = CascadedFields(targets, named: parts, session)
     for target in targets { discard(target) }
     try fields.convertStoredValues()

@@ -57,6 +57,21 @@ extension TableAlteration {
       }
   }
 
+  /// Whether PostgreSQL builds an index again after a type change that keeps the table's file.
+  ///
+  /// **Source:** PostgreSQL 15, `CheckIndexCompatible`.
+  func isRebuiltByPostgreSQL(_ id: ObjectID) -> Bool {
+    guard !retyped.isEmpty, let index = session.catalog.index(id) else { return false }
+    let changed = retyped.filter { attribute in
+      index.expressions.contains { $0.columns.contains(attribute) }
+    }
+    return changed.contains { attribute in
+      let (old, new) = (before.columns[attribute].type, builder.relation.columns[attribute].type)
+      return index.attributes == nil || index.predicate != nil || old.collation != new.collation
+        || old.id != new.id && [old.id, new.id].contains(.timestamptz)
+    }
+  }
+
   /// Whether a valid CHECK constraint already rules out NULLs in a column.
   func isCheckedNotNull(_ attribute: Int) -> Bool {
     before.constraints.contains { constraint in

@@ -8,7 +8,8 @@ extension TableAlteration {
       || builder.relation.liveColumns.contains { $0.column.isGenerated && isNew($0.index) }
       || newValues.contains { index, value in
         isNew(index)
-          ? value.isVolatile || value.contains(where: checksDomain) : !relabels(value, index)
+          ? InlinedVolatility(session: session).isVolatile(value)
+            || value.contains(where: checksDomain) : !relabels(value, index)
       }
   }
 

@@ -23,6 +23,12 @@ extension TableAlteration {
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
     let isRewritten = needsNewVersions || !keepsStoredValues || compositeChange != nil
+    if needsNewVersions || relation.isUnlogged != before.isUnlogged {
+      session.notePass(over: before.id, .rewrite)
+    }
+    for id in relation.indexes where !oldIndexes.contains(id) || isRebuiltByPostgreSQL(id) {
+      session.notePass(over: before.id, .index(id))
+    }
     if needsNewVersions {
       try rewrite()
     } else {
@@ -139,6 +145,7 @@ extension TableAlteration {
       return unvalidated.contains(constraint.id)
     }
     if hasChecks || !notNullColumns.allSatisfy(isCheckedNotNull) {
+      session.notePass(over: before.id, .constraints)
       try validateConstraints(try readRows())
     }
   }

@@ -195,7 +195,16 @@ extension TableAlteration {
     let other = RelationBuilder(session: session, relation: relation)
     try other.checkTypes(
       constraint.columns, key.targetColumns, target, constraint.name, at: .none)
-    revalidate(constraint)
+    // PostgreSQL creates the key again, with its triggers on both tables.
+    if hasRetypedColumns {
+      for id in [relation.id, key.target] { try session.lock(id, .accessExclusive) }
+    }
+    let keepsEquality = retyped.allSatisfy {
+      let (old, new) = (before.columns[$0].type, builder.relation.columns[$0].type)
+      return old.collation == new.collation
+        && (old.id == new.id || [old.id, new.id].allSatisfy { $0 == .text || $0 == .varchar })
+    }
+    if needsNewVersions || !keepsEquality { revalidate(constraint) }
   }
 
   private func revalidate(_ constraint: Constraint) {

@@ -185,6 +185,7 @@ struct TableCommands {
     let plan = try QueryRewriter(binder: binder).rewritten(bound)
     let planner = try Planner(session, .init(binder), for: plan, outputs: bound.columns.map(\.id))
     let node = try planner.plan(plan)
+    session.plannedPasses.note(node, planner.subplans)
     let context = ExecutionContext(
       session: session, visibility: session.visibility(), parameters: values)
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
@@ -202,6 +203,7 @@ struct TableCommands {
     }
     if statement.isConcurrent { try requireConcurrent(relation, statement) }
     relation.isPopulated = statement.withData
+    if statement.withData, !statement.isConcurrent { session.notePass(over: relation.id, .rewrite) }
     var rows = Batch.empty(columnCount: 0)
     if statement.withData {
       // The owner's functions must not run with the privileges of the role that refreshes.

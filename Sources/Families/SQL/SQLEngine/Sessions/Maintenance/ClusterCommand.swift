@@ -95,6 +95,7 @@ struct ClusterCommand {
     throws(EngineError)
   {
     guard let old = session.database.heaps[relation.heap] else { return }
+    session.notePass(over: relation.id, .rewrite)
     let transactions = session.database.transactions
     let before = old.layout.census(transactions)
     var ordered = relation

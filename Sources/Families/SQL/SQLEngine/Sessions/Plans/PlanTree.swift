@@ -29,6 +29,8 @@ struct PlanTree: Equatable, Sendable {
     var sizeBytes: Int
     /// The number of sorted runs, if each were as long as the first.
     var runCount: Int
+    /// How often the rows are written: as runs, and by each merge but the last.
+    var passCount: Int
     /// Whether the rows' estimated width stands in for their sizes.
     var isEstimate = false
   }
@@ -80,6 +82,8 @@ struct PlanTree: Equatable, Sendable {
   var actual: Actual?
   var details: [Detail]
   var spill: Spill?
+  /// The pages that PostgreSQL would write to temporary files for this node, and read again.
+  var temporaryPageCount = 0
   /// The `Output` list of EXPLAIN VERBOSE.
   var outputs: [String]
   /// The node's conditions as text, for `\why` and the plan view.
@@ -107,6 +111,10 @@ struct PlanTree: Equatable, Sendable {
 
   /// This node and its descendants, in display order.
   var all: [PlanTree] { [self] + children.flatMap(\.all) }
+
+  var totalTemporaryPageCount: Int {
+    children.reduce(temporaryPageCount) { $0 + $1.totalTemporaryPageCount }
+  }
 
   /// The start of the node's line, such as `Hash Left Join` or `Index Scan using i on t a`.
   func label(isVerbose: Bool = false) -> String {

@@ -72,6 +72,7 @@ final class StatementPlan: ReusablePlan {
     assert(planContext.fits(session), "a plan runs in the context in which it was bound")
     assert(locks.allSatisfy { session.holdsLock(on: $0.relation, $0.mode) }, "a plan has its locks")
     try write?.check(in: session)
+    session.plannedPasses.note(node, subplans)
     let context = context(parameters, session)
     if !isReadOnly { try session.pauseAfterSnapshot() }
     context.meter = session.recorder.meterIfMeasured(session)

@@ -124,7 +124,9 @@ final class RoutineRunner: RoutineCaller {
     return try running(routine) { () throws(EngineError) in
       let body = try compile(routine, types)
       let seesLatest = routine.volatility == .volatile && !routine.isNative
-      return try work(body, seesLatest ? nil : caller.visibility)
+      return try session.indirectWork.measure(.function, id, named: routine.name, session) {
+        () throws(EngineError) in try work(body, seesLatest ? nil : caller.visibility)
+      }
     }
   }
 

@@ -10,6 +10,8 @@ protocol Inspector {
   /// Explains the current wait, or else the error, effect or plan of the last statement.
   func why(_ session: SQLSession) -> (any ViewModel)?
   func whyRefused(_ session: SQLSession) -> (any ViewModel)?
+  func indexSearch(_ session: SQLSession) -> IndexSearch?
+  func beginRehearsal(_ session: SQLSession) -> any MigrationRehearsal
   /// Runs one of psql's commands, such as `\d`.
   func listing(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
     throws(EngineError) -> Outcome?

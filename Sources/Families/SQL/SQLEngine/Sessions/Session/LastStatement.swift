@@ -18,6 +18,8 @@ struct LastStatement {
   var hasWaited = false
   /// Whether ``StatementRecorder/lastPlan`` belongs to this statement rather than an earlier one.
   var hasPlan = false
+  /// Whether its plan has read so many pages that `\why` may run it again.
+  var isCostly = false
 
   /// The statement text, if the engine has done nothing since and it can be rerun from the prior
   /// state.

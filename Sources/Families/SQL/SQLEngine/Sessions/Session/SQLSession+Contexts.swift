@@ -52,9 +52,15 @@ extension SQLSession: PlanningContext {
 
 extension SQLSession: RunContext {
   var snapshotRegistry: any SnapshotRegistry { engine }
+  var indirectWork: IndirectWork { recorder.indirectWork }
+  var recordsPasses: Bool { recorder.tableEffects != nil }
   var routineCalls: any RoutineCaller { routines }
   var shardConnections: (any ShardConnections)? { branches }
   var shardConnection: (any ShardConnection)? { branch }
+
+  func notePass(over table: ObjectID, _ reason: PassReason) {
+    recorder.tableEffects?.notePass(over: table, reason, self)
+  }
 
   func rows(ofSystemTable id: ObjectID) -> (any SystemRowSource)? {
     SystemTables.table(id).map { SystemRows($0, self) }

@@ -34,7 +34,9 @@ extension SQLSession {
     }
     becomeIdle()
     recorder.remember(result)
-    if recorder.measuresRun || recorder.last.failure != nil { recorder.keep(statement, parameters) }
+    if recorder.measuresRun || recorder.last.isCostly || recorder.last.failure != nil {
+      recorder.keep(statement, parameters)
+    }
     if recorder.isSlow { recorder.keepSlow(statement, self) }
     if let rows = pulledRows {
       rows.text = statement.withUnsafeBufferPointer {
@@ -219,6 +221,7 @@ extension SQLSession {
       let before = transaction.map { UtilityResult.Block($0, database.log) }
       let outcome = try runControl(control)
       recorder.last.utilityResult = UtilityResult(statement: run.statement, before: before)
+      recorder.noteRemainingWork(since: 0, self)
       return outcome
     }
     if transaction?.isFailed == true { throw .failedTransaction() }
@@ -236,6 +239,7 @@ extension SQLSession {
       && gateway == nil
     defer { pullsRows = false }
     let lockCount = database.locks.targetCount
+    if run.cached == nil { recorder.watchTables(during: run.statement, self) }
     let outcome = try runStatement(run)
     if let error = fiber.unwindingError { throw error }
     if let error = ServerLimits(session: self).lockError(countBefore: lockCount) {
@@ -249,7 +253,10 @@ extension SQLSession {
         changes: transaction.catalogChanges[catalogCount...])
     }
     transaction.commandID += 1
+    recorder.tableEffects?.noteLocks(self)
+    let pageCount = bufferUsage.accessCount
     if !transaction.isExplicit, !isGrouping { try commit() }
+    recorder.noteRemainingWork(since: pageCount, self)
     return attachingNotices(outcome)
   }
 

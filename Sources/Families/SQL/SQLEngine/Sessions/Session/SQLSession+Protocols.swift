@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Protocol requirements that the session delegates to other types.
-extension SQLSession {
+extension SQLSession: IndexSearchSupport, MigrationSupport {
   /// Serves login lookups, and the `catalog version` query for change data capture.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     guard words.elementsEqual(["catalog", "version"], by: { $0.elementsEqual($1.utf8) }) else {
@@ -31,6 +31,10 @@ extension SQLSession {
   func why() -> (any ViewModel)? { engine.inspector.why(self) }
 
   func whyRefused() -> (any ViewModel)? { engine.inspector.whyRefused(self) }
+
+  func indexSearch() -> IndexSearch? { engine.inspector.indexSearch(self) }
+
+  func beginRehearsal() -> any MigrationRehearsal { engine.inspector.beginRehearsal(self) }
 
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     try engine.inspector.listing(name, pattern: pattern, isLong: isLong, self)

@@ -232,6 +232,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     recorder.lastPlan = nil
     branches = nil
     forgetPlans()
+    recorder.indirectWork.reset()
   }
 
   /// Discards all cached plans and compiled routines, so that the session behaves like a new one.

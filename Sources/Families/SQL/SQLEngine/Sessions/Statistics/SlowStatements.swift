@@ -21,6 +21,9 @@ final class SlowStatements {
     var maxWork = 0
     /// The plan of the slowest execution.
     var plan: PlanTree?
+    /// That execution's work outside the plan.
+    var parts: [IndirectWork.Part] = []
+    var passes: [TablePass] = []
     /// The sequence number of the most recent slow execution, used for eviction.
     var lastNumber = 0
   }
@@ -28,18 +31,25 @@ final class SlowStatements {
   private(set) var entries: [String: Entry] = [:]
   private var number = 0
 
-  func record(_ text: String, _ run: LastPlan, _ session: SQLSession) {
+  /// - Parameter run: nil for a statement without a plan.
+  func record(_ text: String, _ run: LastPlan?, units: Int, _ session: SQLSession) {
     number += 1
     var entry = entries[text] ?? Entry(text: text)
-    entry.callCount += 1
-    entry.rowCount += run.rowCount
-    entry.totalNanoseconds += run.nanoseconds
-    entry.totalWork += run.work.units
-    if entry.plan == nil || run.work.units > entry.maxWork {
-      entry.plan = session.engine.inspector.tree(of: run, session)
+    let isNeeded = entry.callCount == 0 || units > entry.maxWork || run?.meter != nil
+    let tree = isNeeded ? run.map { session.engine.inspector.tree(of: $0, session) } : nil
+    // A temporary page is written and then read.
+    let units = units + 2 * (tree?.totalTemporaryPageCount ?? 0)
+    if entry.callCount == 0 || units > entry.maxWork {
+      entry.plan = tree
+      entry.parts = session.recorder.indirectWork.parts.filter { $0.pageCount > 0 }
+      entry.passes = session.recorder.tableEffects?.passes.map(\.report) ?? []
     }
-    entry.maxNanoseconds = max(entry.maxNanoseconds, run.nanoseconds)
-    entry.maxWork = max(entry.maxWork, run.work.units)
+    entry.callCount += 1
+    entry.rowCount += run?.rowCount ?? 0
+    entry.totalNanoseconds += run?.nanoseconds ?? 0
+    entry.totalWork += units
+    entry.maxNanoseconds = max(entry.maxNanoseconds, run?.nanoseconds ?? 0)
+    entry.maxWork = max(entry.maxWork, units)
     entry.lastNumber = number
     entries[text] = entry
     if entries.count > Self.countMax,

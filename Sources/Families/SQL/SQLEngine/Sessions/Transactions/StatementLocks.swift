@@ -30,13 +30,23 @@ struct StatementLocks {
         withPartitions: !index.isOnly)
       try session.cursors.requireUnused(index.table, by: "CREATE INDEX")
     case .alterTable(let alter): try takeLocks(for: alter)
-    case .rename(let rename): try lock(rename.object, .accessExclusive)
+    case .rename(let rename): try takeLocks(for: rename)
     case .setSchema(let change): try lock(change.object, .accessExclusive)
     case .alterSequence(let alter): try lock(alter.name, .shareRowExclusive)
     case .comment(let comment): try lock(comment.object, .shareUpdateExclusive)
     case .createTrigger(let trigger):
       try lock(trigger.table, .shareRowExclusive, withPartitions: trigger.forEachRow)
     case .createRule(let rule): try lock(rule.table, .accessExclusive)
+    case .policy(let policy): try lock(policy.table, .accessExclusive)
+    case .createView(let view):
+      // A relation in a later schema of the search path is not replaced.
+      guard view.orReplace, case .relation(let old)? = session.names.findRelation(view.name),
+        old.kind == .view,
+        old.schema == (try? session.names.creationSchema(view.name, isTemporary: old.isTemporary))
+      else { break }
+      try session.lock(old.id, .accessExclusive)
+    case .createStatistics(let statistics):
+      for case .table(let table) in statistics.from { try lock(table.name, .shareUpdateExclusive) }
     case .refresh(let refresh):
       try lock(refresh.name, refresh.isConcurrent ? .exclusive : .accessExclusive)
       try session.cursors.requireUnused(refresh.name, by: "REFRESH MATERIALIZED VIEW")
@@ -81,6 +91,21 @@ struct StatementLocks {
     }
   }
 
+  private func takeLocks(for rename: RenameStatement) throws(EngineError) {
+    guard case .name(let name) = rename.object,
+      case .index(let index)? = session.names.findRelation(name)
+    else { return try lock(rename.object, .accessExclusive) }
+    try session.lock(index.id, rename.kind == .index ? .shareUpdateExclusive : .accessExclusive)
+  }
+
+  /// Locks the tables that a new column references.
+  private func lockTargets(of column: ColumnDefinition) throws(EngineError) {
+    for constraint in column.constraints {
+      guard case .references(let reference) = constraint.kind else { continue }
+      try lock(reference.table, .shareRowExclusive, withPartitions: true)
+    }
+  }
+
   private func takeLocks(for drop: DropStatement) throws(EngineError) {
     for object in drop.objects {
       if drop.kind == .trigger, case .on(let name, let table) = object,
@@ -92,7 +117,8 @@ struct StatementLocks {
         continue
       }
       switch drop.kind {
-      case .table, .view, .materializedView, .sequence, .index, .trigger, .rule, .foreignTable:
+      case .table, .view, .materializedView, .sequence, .index, .trigger, .rule, .foreignTable,
+        .policy:
         try lock(object, drop.isConcurrent ? .shareUpdateExclusive : .accessExclusive)
       default: break
       }
@@ -111,17 +137,14 @@ struct StatementLocks {
   }
 
   private func takeLocks(for create: CreateTableStatement) throws(EngineError) {
+    if let parent = create.partitionOf { try lock(parent, .accessExclusive) }
+    for parent in create.inherits { try lock(parent, .shareUpdateExclusive) }
     for element in create.elements {
       switch element {
-      case .column(let column):
-        for constraint in column.constraints {
-          if case .references(let reference) = constraint.kind {
-            try lock(reference.table, .shareRowExclusive)
-          }
-        }
+      case .column(let column): try lockTargets(of: column)
       case .constraint(let constraint):
         if case .foreignKey(_, let reference) = constraint.kind {
-          try lock(reference.table, .shareRowExclusive)
+          try lock(reference.table, .shareRowExclusive, withPartitions: true)
         }
       case .like: continue
       }
@@ -134,9 +157,14 @@ struct StatementLocks {
     try session.cursors.requireUnused(alter.table.name, by: "ALTER TABLE")
     for action in alter.actions {
       switch action {
+      case .addColumn(let column, _):
+        guard case .relation(let table)? = session.names.findRelation(alter.table.name),
+          table.attribute(named: column.name.text) == nil
+        else { continue }
+        try lockTargets(of: column)
       case .addConstraint(let constraint):
         if case .foreignKey(_, let reference) = constraint.kind {
-          try lock(reference.table, .shareRowExclusive)
+          try lock(reference.table, .shareRowExclusive, withPartitions: true)
         }
       case .validateConstraint(let name):
         guard case .relation(let relation)? = session.names.findRelation(alter.table.name),
@@ -208,7 +236,7 @@ extension AlterTableAction {
     switch self {
     case .addConstraint(let constraint):
       if case .foreignKey = constraint.kind { .shareRowExclusive } else { .accessExclusive }
-    case .setTriggers, .alterConstraint: .shareRowExclusive
+    case .setTriggers: .shareRowExclusive
     case .setStatistics, .clusterOn, .setWithoutCluster, .validateConstraint, .setOptions,
       .resetOptions, .setColumnOptions, .resetColumnOptions, .attachPartition:
       .shareUpdateExclusive

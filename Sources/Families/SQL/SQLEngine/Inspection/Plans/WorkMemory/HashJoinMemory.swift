@@ -12,7 +12,7 @@ struct HashJoinMemory {
 
   private let limitBytes: Int
   private var bucketCount: Int
-  private var batchCount = 1
+  private(set) var batchCount = 1
 
   /// - Parameter reservesSkew: whether 2% of the memory is set aside for the most common keys, as
   ///   for a join on one column.

@@ -39,7 +39,9 @@ struct SortMemory {
       }
       if isFull || count >= capacity {
         let sizeBytes = diskBytes(input, runLength: count)
-        spill = PlanTree.Spill(sizeBytes: sizeBytes, runCount: (input.count + index) / count)
+        let runCount = (input.count + index) / count
+        spill = PlanTree.Spill(
+          sizeBytes: sizeBytes, runCount: runCount, passCount: passCount(runCount: runCount))
         return Self.details("external merge", sizeBytes, in: "Disk")
       }
     }
@@ -66,9 +68,15 @@ struct SortMemory {
     }
   }
 
+  /// The number of runs that one merge reads.
+  private var tapeCount: Int { min(max(limitBytes / (34 * Allocation.blockSizeBytes), 6), 500) }
+
+  private func passCount(runCount: Int) -> Int {
+    runCount > tapeCount ? 1 + passCount(runCount: (runCount + tapeCount - 1) / tapeCount) : 1
+  }
+
   /// Runs go to the tapes in turn, and each tape ends with a partly filled block.
   private func diskBytes(_ input: [Int32], runLength: Int) -> Int {
-    let tapeCount = min(max(limitBytes / (34 * Allocation.blockSizeBytes), 6), 500)
     var tapes = [Int](repeating: 0, count: tapeCount)
     for (index, length) in input.enumerated() {
       // A length word replaces the first 10 bytes of a tuple.

@@ -78,6 +78,36 @@ struct WorkMemory {
     return spill
   }
 
+  /// The pages that a sort, a hash join or a hash aggregate would write to temporary files, over
+  /// all its loops.
+  func temporaryPageCount(of node: PlanNode, _ spill: PlanTree.Spill?) -> Int {
+    func number(_ name: String, in details: [PlanTree.Detail]) -> Int {
+      guard case .number(let value, _)? = details.first(where: { $0.name == name })?.value else {
+        return 0
+      }
+      return Int(value)
+    }
+    var sizeBytes = spill.map { $0.sizeBytes * $0.passCount } ?? 0
+    if Self.isHashAggregate(node) {
+      sizeBytes = number("Disk Usage", in: details(of: node)) * 1024
+    } else if node.detail.name == "Hash Join", node.inputs.count == 2 {
+      let sizes = node.inputs.map { input in
+        let reading = meter.reading(of: input)
+        let width = input.outputs.reduce(0) { $0 + plan.widthBytes(of: $1, session) }
+        return (rowCount: reading.rows / max(1, reading.loops), width: width)
+      }
+      let estimate = PlanTree.Estimate(
+        startCost: 0, cost: 0, rows: Double(sizes[1].rowCount), widthBytes: sizes[1].width)
+      let batchCount = HashJoinMemory(
+        limitBytes: hashLimitBytes, estimate: estimate, reservesSkew: false
+      ).batchCount
+      // The first batch stays in memory. A stored row has a header and its hash value.
+      let total = sizes.reduce(0) { $0 + $1.rowCount * (20 + $1.width) }
+      sizeBytes = total - total / batchCount
+    }
+    return sizeBytes / Allocation.blockSizeBytes * meter.reading(of: node).loops
+  }
+
   /// The lines of the Hash node below a hash join.
   func hashDetails(of join: PlanNode, estimate: PlanTree.Estimate) -> [PlanTree.Detail] {
     guard let hash = join.inputs.last, let input = hash.inputs.first, meter.sizes(of: input) != nil,

@@ -67,7 +67,9 @@ struct ForeignKeyCheck {
       let own =
         leaf.id == table.id
         ? columns : columns.compactMap { leaf.attribute(named: table.columns[$0].name) }
-      return try KeySearch(leaf, own, keyTypes: types, session)
+      return try KeySearch(
+        leaf, own, keyTypes: types, session,
+        counting: session.indirectWork.isRunning ? context : nil)
     }
   }
 
@@ -137,6 +139,7 @@ struct ForeignKeyCheck {
     let visibility = visibility(keepingSnapshot: false)
     for search in try searches(in: child, constraint.columns) {
       let visibility = search.own(visibility)
+      session.notePass(over: search.table, .foreignKey)
       try session.database.remote?.fetchAll(search.heap.id)
       for version in 0..<search.heap.versionCount
       where search.heap.isVisible(version, to: visibility) {

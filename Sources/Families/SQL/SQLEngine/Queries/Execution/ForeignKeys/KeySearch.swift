@@ -14,10 +14,14 @@ struct KeySearch {
   private var index: (index: WritePlan.Index, positions: [Int])?
   /// A wait may let another session replace the index, which then misses new rows.
   private let waitCount: Int
+  /// Nil if the search is not counted as a foreign key's work, as on a shard.
+  private let context: ExecutionContext?
 
-  init(_ table: Relation, _ columns: [Int], keyTypes: [SQLType], _ session: any RunContext)
-    throws(EngineError)
-  {
+  init(
+    _ table: Relation, _ columns: [Int], keyTypes: [SQLType], _ session: any RunContext,
+    counting context: ExecutionContext? = nil
+  ) throws(EngineError) {
+    self.context = context
     assert(session.holdsLock(on: table.id, .rowShare), "both tables of a foreign key are locked")
     guard let plan = try session.writePlans.plan(table.id, session),
       let transaction = session.transaction
@@ -75,7 +79,11 @@ struct KeySearch {
     guard let (index, positions) = waitCount == claims.session.waitCount ? index : try findIndex()
     else {
       try claims.session.database.remote?.fetchAll(heap.id)
-      for version in 0..<heap.versionCount { try consider(version) }
+      countScan()
+      for version in 0..<heap.versionCount {
+        try context?.checkInterrupt(atRow: version)
+        try consider(version)
+      }
       return found
     }
     let prefix = try positions.map { (position) throws(EngineError) in
@@ -84,8 +92,30 @@ struct KeySearch {
     guard !prefix.contains(where: \.isNull) else { return [] }
     try claims.session.database.remote?.fetch(
       [KeyInterval(prefix, index.tree.order)], in: index.storage, of: heap.id)
-    for version in index.tree.versions(equalTo: prefix) { try consider(version) }
+    let candidates = index.tree.versions(equalTo: prefix)
+    countLookup(in: index.tree, candidates)
+    for version in candidates { try consider(version) }
     return found
+  }
+
+  private func countScan() {
+    guard let context else { return }
+    let work = context.session.indirectWork
+    context.session.notePass(over: table, .foreignKey)
+    work.noteScan(IndirectWork.ScannedKey(table: table, attributes: columns))
+    heap.usage.scanCount += 1
+    for page in heap.pages { work.counts.countPage(page, of: heap) }
+    var pages = PageReader(heap, context, prunes: false)
+    pages.scan(to: 1, of: 1, blockCount: heap.blockCount)
+  }
+
+  private func countLookup(in tree: BTreeIndex, _ found: [Int]) {
+    guard let context else { return }
+    tree.usage.scanCount += 1
+    context.session.indirectWork.counts.countLookup(in: tree, found: found)
+    var pages = PageReader(heap, context, prunes: false)
+    pages.read(tree)
+    pages.fetch(found)
   }
 
   func matches(_ version: Int, _ key: [SQLValue]) throws(EngineError) -> Bool {

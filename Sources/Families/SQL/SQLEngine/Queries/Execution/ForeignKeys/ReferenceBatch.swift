@@ -11,6 +11,7 @@ struct ReferenceBatch {
   private var keys: KeyTable
   /// The first row in which each key appeared.
   private var firstRows: [Int] = []
+  private var rowCount = 0
 
   init(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation) {
     self.constraint = constraint
@@ -28,6 +29,7 @@ struct ReferenceBatch {
   ) throws(EngineError) {
     try budget.check(taking: keys.growthBytes(rowCount: count))
     let fresh = keys.insertNew(constraint.columns.map { columns[$0] }, count: count)
+    rowCount += count
     firstRows += fresh.map { first + $0 }
   }
 
@@ -61,7 +63,11 @@ struct ReferenceBatch {
     guard let table = context.session.catalog.relation(id) else { return }
     var first: (row: Int, error: EngineError)?
     for batch in batches {
-      guard let found = try batch.firstViolation(in: table, context) else { continue }
+      let found = try context.session.indirectWork.measure(
+        .foreignKey, batch.constraint.id, named: batch.constraint.name, on: id,
+        callCount: batch.rowCount, context.session
+      ) { () throws(EngineError) in try batch.firstViolation(in: table, context) }
+      guard let found else { continue }
       if found.row < first?.row ?? .max { first = found }
     }
     if let first { throw first.error }

@@ -19,14 +19,16 @@ struct PageReader {
   /// The number of accesses that each one counts as. It stays 0 for a view's query.
   private var weight: Int
   private let isObserved: Bool
+  private let prunes: Bool
 
-  init(_ heap: Heap, _ context: ExecutionContext) {
-    (self.heap, layout) = (heap, heap.layout)
+  /// - Parameter prunes: false if the number of scans depends on how rows were batched.
+  init(_ heap: Heap, _ context: ExecutionContext, prunes: Bool = true) {
+    (self.heap, layout, self.prunes) = (heap, heap.layout, prunes)
     (self.context, isObserved) = (context, context.session.database.isObserved)
     weight = isObserved ? 0 : 1
   }
 
-  private var mayPrune: Bool { layout.hintedCount > 0 && !isObserved }
+  private var mayPrune: Bool { layout.hintedCount > 0 && !isObserved && prunes }
 
   /// Reads the share of the table's pages that a sequential scan has reached.
   /// - Parameter blockCount: the number of pages when the scan began.
@@ -40,7 +42,7 @@ struct PageReader {
     } else {
       for number in range { layout.file.read(number) }
     }
-    guard layout.hintedCount > 0 else { return }
+    guard mayPrune else { return }
     for number in range where layout.isWorthPruning(number) {
       layout.pruneIfPossible(number, &context.deadVersions)
     }
@@ -143,7 +145,8 @@ struct PageReader {
     if number != block, weight > 0 { layout.file.read(number, weight: weight) }
     block = number
     // A reopened index lacks dead entries, so they must not decide what is pruned.
-    if layout.isWorthPruning(number), !layout.header(of: version).isDead(context.visibility.manager)
+    if prunes, layout.isWorthPruning(number),
+      !layout.header(of: version).isDead(context.visibility.manager)
     {
       layout.pruneIfPossible(number, &context.deadVersions)
     }

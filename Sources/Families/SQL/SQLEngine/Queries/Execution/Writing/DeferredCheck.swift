@@ -48,6 +48,16 @@ struct DeferredCheck {
   }
 
   func run(_ context: ExecutionContext) throws(EngineError) {
+    switch check {
+    case .present(let constraint, _, _, _), .released(let constraint, _, _, _, _):
+      try context.session.indirectWork.measure(
+        .foreignKey, constraint.id, named: constraint.name, on: relation, context.session
+      ) { () throws(EngineError) in try perform(context) }
+    case .unique, .excluded, .trigger: try perform(context)
+    }
+  }
+
+  private func perform(_ context: ExecutionContext) throws(EngineError) {
     let session = context.session
     // The transaction may have dropped the table since.
     guard let table = session.catalog.relation(relation) else { return }

@@ -115,6 +115,7 @@ struct IndexBuilder {
     makeStorage(for: &index)
     // The transaction's end frees the storage unless the definition uses it.
     session.transaction?.storages[index.storage] = index.id
+    session.notePass(over: relation.id, .index(index.id))
     try fill(index, relation)
   }
 

@@ -290,6 +290,7 @@ struct PartitionCommands {
     (index.method, index.buildSettings) = (model.method, model.buildSettings)
     (index.options, index.isConstraint, index.parent) = (model.options, carried != nil, indexID)
     session.indexBuilder.makeStorage(for: &index)
+    session.notePass(over: partition.id, .index(index.id))
     if !partition.isPartitioned { try session.indexBuilder.fill(index, partition) }
     if index.isUnique {
       try RelationBuilder(session: session, relation: partition).checkPartitionKey(
@@ -356,6 +357,9 @@ struct PartitionCommands {
       guard session.database.heaps[member.heap] != nil,
         let partition = PartitionGuard(member, context)
       else { continue }
+      if session.recordsPasses, !PartitionConstraint.isImplied(byChecksOf: member, session) {
+        session.notePass(over: member.id, .partitionBound)
+      }
       for store in try session.stores(of: member) {
         try store.forEachBatch(of: member) { (rows, _) throws(EngineError) in
           for row in 0..<rows.count where try !partition.accepts(rows.row(row)) {

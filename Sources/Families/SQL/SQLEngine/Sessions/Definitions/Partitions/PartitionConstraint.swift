@@ -23,6 +23,27 @@ struct PartitionConstraint {
     return conditions.isEmpty ? nil : joined(conditions, "AND")
   }
 
+  /// Whether a partition's valid constraints imply its bounds, so that PostgreSQL needs no scan.
+  static func isImplied(byChecksOf relation: Relation, _ session: SQLSession) -> Bool {
+    guard let text = text(of: relation, session) else { return true }
+    let builder = RelationBuilder(session: session, relation: relation)
+    guard let syntax = try? SQLText.expression(text, for: session),
+      let goal = try? builder.bindOverColumns(syntax, .check)
+    else { return false }
+    var given: [BoundExpression] = relation.liveColumns.filter(\.column.isNotNull).map {
+      .isNull(.column($0.index, $0.column.type), isNegated: true)
+    }
+    for constraint in relation.constraints where constraint.isValidated {
+      if case .check(_, let bound) = constraint.kind { given += bound.conjuncts }
+    }
+    // A check also passes if it is NULL, so only an explicit test rules out NULLs.
+    return goal.conjuncts.allSatisfy { part in
+      if case .isNull(_, isNegated: true) = part { return given.contains(where: part.matches) }
+      var implication = Implication(session)
+      return implication.proves(part, from: .and(given))
+    }
+  }
+
   private static func joined(_ parts: [String], _ word: String) -> String {
     parts.count == 1 ? parts[0] : "(\(parts.joined(separator: " \(word) ")))"
   }
