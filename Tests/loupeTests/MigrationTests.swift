@@ -16,6 +16,8 @@ import Testing
     CREATE TABLE e1 (at int NOT NULL);
     CREATE TABLE e2 (at int NOT NULL CHECK (at >= 20 AND at < 30));
     CREATE VIEW v AS SELECT 1 AS n;
+    CREATE TABLE big (id int PRIMARY KEY);
+    INSERT INTO big SELECT generate_series(1, 2500);
 
     """
 
@@ -32,6 +34,7 @@ import Testing
     "BEGIN;\nALTER TABLE o ADD x int;\nUPDATE o SET x = 1;\nCOMMIT;",
     "BEGIN;\nALTER TABLE o ADD x int;\nUPDATE o SET x = 1 WHERE id > 0;\nCOMMIT;",
     "CREATE TABLE w AS TABLE o;\nDROP TABLE o;\nALTER TABLE w RENAME TO o;\nCREATE INDEX ON o (n);",
+    "BEGIN;\nALTER TABLE big ADD x int;\nCREATE TABLE w AS TABLE big LIMIT 1000000;\nCOMMIT;",
     "BEGIN;\nALTER TABLE u ADD x int;\nDELETE FROM u WHERE id = 1;\nCOMMIT;",
     "BEGIN;\nALTER TABLE o ADD CONSTRAINT c CHECK (n > 0) NOT VALID;\n"
       + "ALTER TABLE o VALIDATE CONSTRAINT c;\nCOMMIT;",
@@ -42,6 +45,7 @@ import Testing
     "ALTER TABLE o ADD x positive;", "CLUSTER o USING o_id;", "ALTER TABLE o SET UNLOGGED;",
     "DO $$ BEGIN ALTER TABLE o ADD x int; UPDATE o SET x = 1; END $$;",
     "ALTER TABLE o ADD x int NOT NULL;",
+    "DO $$ BEGIN ALTER TABLE big ADD x int; UPDATE big SET x = 1 WHERE id > 0; END $$;",
   ]
 
   private static let safe = [
@@ -53,6 +57,7 @@ import Testing
     "ALTER TABLE o ADD x int;\nUPDATE o SET x = 1;",
     "BEGIN;\nUPDATE o SET n = 1;\nALTER TABLE o ADD x int;\nCOMMIT;",
     "BEGIN;\nALTER TABLE o ADD x int;\nUPDATE o SET x = 1 WHERE id = 1;\nCOMMIT;",
+    "BEGIN;\nALTER TABLE big ADD x int;\nANALYZE big;\nTABLE big LIMIT 5;\nCOMMIT;",
     "CREATE TABLE w (n int);\nCREATE INDEX ON w (n);\nALTER TABLE w ALTER n TYPE bigint;",
   ]
 

@@ -18,20 +18,20 @@ final class SQLRehearsal: MigrationRehearsal {
     session.settings.put("loupe.large_tables", "on", isLocal: false)
     session.settings.put("statement_timeout", "0", isLocal: false)
     let (before, wasInTransaction) = (session.catalog, session.transaction != nil)
-    let earlierCounts = indexReadCounts
+    let earlierCounts = readCounts
     try session.executeToEnd(text)
     guard var effects = session.recorder.tableEffects else { return MigrationStep() }
     adoptSuccessors(since: before, effects)
     let bytes = Array(text.utf8)
     let statement = try? SQLText.parse(bytes.span, for: session)?.statement
     let planned = effects.passes.count
-    noteWideLookups(since: earlierCounts, in: &effects)
+    noteWideReads(since: earlierCounts, in: &effects)
     var step = MigrationStep()
     (step.locks, step.passes) = (effects.locks, effects.passes.map(\.report))
     guard let statement else { return step }
     switch statement {
     case .doBlock, .call:
-      // The lookups are counted afterward, when a routine that has committed holds no locks.
+      // The reads are counted afterward, when a routine that has committed holds no locks.
       for index in step.passes.indices.dropFirst(planned) {
         step.passes[index].locks = step.locks.filter(\.isBlocking)
       }
@@ -58,22 +58,30 @@ final class SQLRehearsal: MigrationRehearsal {
     }
   }
 
-  /// The entries that have been read from each table's indexes.
-  private var indexReadCounts: [ObjectID: Int] {
-    var counts: [ObjectID: Int] = [:]
+  /// What has been read from each table: entries of its indexes, and rows in sequential scans.
+  private var readCounts: [ObjectID: (entries: Int, rows: Int)] {
+    var counts: [ObjectID: (entries: Int, rows: Int)] = [:]
     for table in session.catalog.userRelations {
-      counts[table.id] = table.indexes.compactMap(session.catalog.index).reduce(0) {
+      let entries = table.indexes.compactMap(session.catalog.index).reduce(0) {
         $0 + (session.database.indexes[$1.storage]?.usage.rowCount ?? 0)
       }
+      counts[table.id] = (entries, session.database.heaps[table.heap]?.usage.rowCount ?? 0)
     }
     return counts
   }
 
-  /// Index lookups count as a scan if they have read half of a table.
-  private func noteWideLookups(since earlier: [ObjectID: Int], in effects: inout TableEffects) {
-    for (id, count) in indexReadCounts.sorted(by: { $0.key < $1.key }) {
+  /// Index lookups, and a scan under a LIMIT, count as a scan if they have read half of a table.
+  private func noteWideReads(
+    since earlier: [ObjectID: (entries: Int, rows: Int)], in effects: inout TableEffects
+  ) {
+    for (id, now) in readCounts.sorted(by: { $0.key < $1.key }) {
+      let before = earlier[id] ?? (entries: 0, rows: 0)
+      // A scan reads one batch, however small its limit is.
+      let scanned = max(0, now.rows - before.rows - ColumnVector.batchRowCountMax)
+      let rowCount = effects.passes.contains { $0.table == id } ? 0 : scanned
       guard let table = session.catalog.relation(id), let heap = session.database.heaps[table.heap],
-        count - (earlier[id] ?? 0) >= max(PlannedPasses.measurableRowCountMin, heap.liveCount / 2)
+        now.entries - before.entries + rowCount
+          >= max(PlannedPasses.measurableRowCountMin, heap.liveCount / 2)
       else { continue }
       effects.notePass(over: id, .query, session)
     }
