@@ -40,11 +40,18 @@ struct PlannedPasses {
       let isPartial = scan.detail.index.flatMap { session.catalog.index($0.id) }?.predicate != nil
       return scan.detail.name == "Seq Scan" || scan.isIndexScan && !isPartial
     }
-    guard conditions.count == 1, case .call(let bound) = first,
+    let bounds = conditions.compactMap { if case .call(let call) = $0 { call } else { nil } }
+      .filter { ["<", "<=", ">", ">=", "~>=~", "~<~"].contains($0.name) }
+    guard bounds.count == conditions.count, case .call(let bound) = first,
       session.database.heaps[table.heap]?.liveCount ?? 0 < Self.measurableRowCountMin,
-      let side = bound.arguments.firstIndex(where: { !$0.columns.isEmpty }),
-      ["<", "<=", ">", ">="].contains(bound.name)
+      let side = bound.arguments.firstIndex(where: { !$0.columns.isEmpty })
     else { return false }
+    // A small table cannot show how wide a range is, so one under a blocking lock must not pass.
+    if bounds.count > 1 {
+      return session.database.locks.held(by: session.number).contains {
+        if case .relation = $0.target { $0.holder.mode >= .share } else { false }
+      }
+    }
     // A range with one end grows with the table, unless it covers the first numbers.
     let isUpperBound = bound.name.hasPrefix("<") == (side == 0)
     return !(isUpperBound && [.int2, .int4, .int8].contains(bound.arguments[side].type.id))
